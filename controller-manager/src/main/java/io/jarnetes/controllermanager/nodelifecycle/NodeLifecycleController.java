@@ -69,7 +69,7 @@ public final class NodeLifecycleController {
     private final AtomicLong changes = new AtomicLong();
 
     /** The value of {@link #changes} when the zones were last updated. */
-    private volatile long judged = -1;
+    private long judged = -1;
 
     private final Keyed keyed;
 
@@ -142,23 +142,33 @@ public final class NodeLifecycleController {
         if (lost) {
             node = markUnknown(node);
         }
-        // Going through all nodes is only worth it after a change, not whenever a single node is
-        // checked.
+        updateZones(node, lost);
+        correct(node);
+        // A kubelet that reports itself as not ready takes care of its own pods.
+        if (SILENT.contains(node.condition("Ready").reason())) {
+            markPodsNotReady(node);
+        }
+    }
+
+    /**
+     * Updates the state of the zones after a change. Workers wait for each other here, so that none
+     * decides about evictions by a state that another one is just replacing.
+     *
+     * @param lost whether this node has just become silent, which the informer doesn't know yet
+     */
+    private synchronized void updateZones(Node node, boolean lost) {
         long now = changes.get();
-        boolean changed = lost || now != judged;
+        if (!lost && now == judged) {
+            return;
+        }
         judged = now;
-        if (changed && disruption.observe(current(node))) {
+        if (disruption.observe(current(node))) {
             log.info(
                     "Controller detected that some Nodes are Ready. Exiting master disruption"
                             + " mode");
             // No node could be heard in that time, so none counts as silent.
             Instant again = monotonic.instant();
             seen.replaceAll((silent, last) -> new Seen(last.lease(), last.heartbeat(), again));
-        }
-        correct(node);
-        // A kubelet that reports itself as not ready takes care of its own pods.
-        if (SILENT.contains(node.condition("Ready").reason())) {
-            markPodsNotReady(node);
         }
     }
 
