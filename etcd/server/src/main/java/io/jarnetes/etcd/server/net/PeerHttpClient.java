@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.net;
 
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -8,27 +9,41 @@ import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.channels.ClosedChannelException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Sends small requests to a peer, each on a new connection: {@code /members}, {@code /version}. */
+/**
+ * Sends small requests to a peer, such as {@code /members} and {@code /version}.
+ *
+ * <p>Members ask each other for their time and version every few seconds, and a TLS handshake costs
+ * far more than such a request. So the connection of a GET is kept for the next GET of the same
+ * URL. Other requests get a new one, because they can't be repeated if a kept one turns out to be
+ * closed.
+ */
 public final class PeerHttpClient {
     private static final int MAX_RESPONSE_BYTES = 64 * 1024 * 1024;
 
     private final PeerDialer dialer;
+    private final int keepMillis;
+    private final Map<URI, Connection> kept = new ConcurrentHashMap<>();
 
     /**
      * @param tls the context for {@code https}, called for each connection
@@ -38,7 +53,16 @@ public final class PeerHttpClient {
     }
 
     public PeerHttpClient(PeerDialer dialer) {
+        // Upstream closes a silent connection after the same time.
+        this(dialer, PeerDialer.READ_TIMEOUT_MILLIS);
+    }
+
+    /**
+     * @param keepMillis how long a connection waits for the next request
+     */
+    PeerHttpClient(PeerDialer dialer, int keepMillis) {
         this.dialer = dialer;
+        this.keepMillis = keepMillis;
     }
 
     /** The response. */
@@ -68,25 +92,28 @@ public final class PeerHttpClient {
 
     public CompletableFuture<Response> request(
             String method, URI url, Consumer<HttpHeaders> headers, byte[] body, int timeoutMillis) {
-        FullHttpRequest request =
-                new DefaultFullHttpRequest(
-                        HttpVersion.HTTP_1_1,
-                        HttpMethod.valueOf(method),
-                        target(url),
-                        Unpooled.wrappedBuffer(body));
-        request.headers()
-                .set(HttpHeaderNames.HOST, url.getRawAuthority())
-                .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE)
-                .set(HttpHeaderNames.CONTENT_LENGTH, body.length);
-        headers.accept(request.headers());
+        Request request =
+                new Request(HttpMethod.valueOf(method), url, headers, body, timeoutMillis);
+        Connection idle = request.repeatable() ? kept.remove(url) : null;
+        if (idle == null) {
+            return dialAndSend(request);
+        }
+        return idle.send(request)
+                .exceptionallyCompose(failure ->
+                        failure instanceof SocketTimeoutException
+                                ? CompletableFuture.failedFuture(failure)
+                                : dialAndSend(request));
+    }
+
+    private CompletableFuture<Response> dialAndSend(Request request) {
         CompletableFuture<Response> result = new CompletableFuture<>();
-        Exchange exchange = new Exchange(result);
-        dialer.dial(url, exchange)
+        Connection connection = new Connection(request.url);
+        dialer.dial(request.url, connection)
                 .whenComplete((channel, failure) -> {
                     if (failure != null) {
                         result.completeExceptionally(failure);
                     } else {
-                        exchange.begin(channel, request, timeoutMillis);
+                        connection.begin(channel, request, result);
                     }
                 });
         return result;
@@ -99,28 +126,88 @@ public final class PeerHttpClient {
         return url.getRawQuery() == null ? path : path + "?" + url.getRawQuery();
     }
 
-    /** One request and its answer. */
-    private static final class Exchange extends SimpleChannelInboundHandler<FullHttpResponse> {
-        private final CompletableFuture<Response> result;
+    private record Request(
+            HttpMethod method,
+            URI url,
+            Consumer<HttpHeaders> headers,
+            byte[] body,
+            int timeoutMillis) {
 
-        Exchange(CompletableFuture<Response> result) {
-            this.result = result;
+        boolean repeatable() {
+            return method.equals(HttpMethod.GET);
         }
 
-        void begin(Channel channel, FullHttpRequest request, int timeoutMillis) {
-            channel.writeAndFlush(request);
-            var timeout =
-                    channel.eventLoop()
-                            .schedule(
-                                    () -> fail(channel, new IOException("request timed out")),
-                                    timeoutMillis,
-                                    TimeUnit.MILLISECONDS);
-            result.whenComplete((ok, failure) -> timeout.cancel(false));
+        FullHttpRequest message() {
+            FullHttpRequest message =
+                    new DefaultFullHttpRequest(
+                            HttpVersion.HTTP_1_1,
+                            method,
+                            target(url),
+                            Unpooled.wrappedBuffer(body));
+            message.headers()
+                    .set(HttpHeaderNames.HOST, url.getRawAuthority())
+                    .set(HttpHeaderNames.CONTENT_LENGTH, body.length);
+            HttpUtil.setKeepAlive(message, repeatable());
+            headers.accept(message.headers());
+            return message;
+        }
+    }
+
+    /** Serves one request at a time. Its state belongs to the event loop of its channel. */
+    private final class Connection extends SimpleChannelInboundHandler<FullHttpResponse> {
+        private final URI url;
+        private @Nullable Channel channel;
+        private @Nullable CompletableFuture<Response> awaited;
+        private boolean reusable;
+        private @Nullable Future<?> timer;
+
+        Connection(URI url) {
+            this.url = url;
         }
 
-        private void fail(Channel channel, Throwable why) {
-            result.completeExceptionally(why);
-            channel.close();
+        CompletableFuture<Response> send(Request request) {
+            Channel open = Objects.requireNonNull(channel);
+            CompletableFuture<Response> result = new CompletableFuture<>();
+            try {
+                open.eventLoop().execute(() -> begin(open, request, result));
+            } catch (RejectedExecutionException e) {
+                result.completeExceptionally(e);
+            }
+            return result;
+        }
+
+        void begin(Channel open, Request request, CompletableFuture<Response> result) {
+            if (!open.isActive()) {
+                result.completeExceptionally(new ClosedChannelException());
+                return;
+            }
+            channel = open;
+            awaited = result;
+            reusable = request.repeatable();
+            failAfter(open, request.timeoutMillis);
+            open.writeAndFlush(request.message());
+        }
+
+        /** Ends the connection unless a response or the next request comes within this time. */
+        private void failAfter(Channel open, int millis) {
+            stopTimer();
+            Runnable timeOut = () -> fail(open, new SocketTimeoutException("request timed out"));
+            timer = open.eventLoop().schedule(timeOut, millis, TimeUnit.MILLISECONDS);
+        }
+
+        private void stopTimer() {
+            if (timer != null) {
+                timer.cancel(false);
+            }
+        }
+
+        private void fail(Channel broken, Throwable why) {
+            stopTimer();
+            kept.remove(url, this);
+            if (awaited != null) {
+                awaited.completeExceptionally(why);
+            }
+            broken.close();
         }
 
         @Override
@@ -131,15 +218,23 @@ public final class PeerHttpClient {
 
         @Override
         protected void channelRead0(ChannelHandlerContext ctx, FullHttpResponse response) {
-            byte[] body = new byte[response.content().readableBytes()];
-            response.content().readBytes(body);
-            result.complete(new Response(response.status().code(), response.headers(), body));
-            ctx.close();
+            CompletableFuture<Response> result = awaited;
+            awaited = null;
+            boolean keep = result != null && reusable && HttpUtil.isKeepAlive(response);
+            if (keep && kept.putIfAbsent(url, this) == null) {
+                failAfter(ctx.channel(), keepMillis);
+            } else {
+                ctx.close();
+            }
+            if (result != null) {
+                byte[] body = ByteBufUtil.getBytes(response.content());
+                result.complete(new Response(response.status().code(), response.headers(), body));
+            }
         }
 
         @Override
         public void channelInactive(ChannelHandlerContext ctx) {
-            result.completeExceptionally(new ClosedChannelException());
+            fail(ctx.channel(), new ClosedChannelException());
         }
 
         @Override
