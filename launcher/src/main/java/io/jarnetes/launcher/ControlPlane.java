@@ -4,6 +4,7 @@ import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.launcher.components.CommandLines;
 import io.jarnetes.launcher.components.Component;
+import io.jarnetes.launcher.components.EtcdMembers;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.health.ApiProbe;
@@ -58,6 +59,7 @@ public final class ControlPlane implements AutoCloseable {
     private final CommandLines lines;
     private final UpOptions options;
     private final List<Component> components = new ArrayList<>();
+    private final EtcdMembers members = new EtcdMembers();
     private final CompletableFuture<String> failed = new CompletableFuture<>();
     private volatile boolean closing;
     private final ServerTime time = new ServerTime();
@@ -225,6 +227,7 @@ public final class ControlPlane implements AutoCloseable {
             throw new UserException("logs can't be written: " + Sentence.of(e), e);
         }
         Map<String, Supplier<Program>> programs = Programs.all();
+        programs.put(members.name(), () -> members);
         for (CommandLines.Line line : lines.all()) {
             Supplier<Program> program = programs.get(line.program());
             if (program == null) {
@@ -382,6 +385,7 @@ public final class ControlPlane implements AutoCloseable {
         stop(end, name -> !name.startsWith("etcd-") && !name.equals("kube-apiserver"));
         stop(end, name -> name.equals("kube-apiserver"));
         stop(end, name -> name.startsWith("etcd-"));
+        members.close();
     }
 
     private void stop(long end, java.util.function.Predicate<String> which) {
