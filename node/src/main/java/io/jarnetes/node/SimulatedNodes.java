@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,11 @@ import org.jspecify.annotations.Nullable;
  * Its objects stay in the API server.
  */
 public final class SimulatedNodes implements AutoCloseable {
+
+    private static final int FIRST_NODES = 2;
+
+    /** After this time the other nodes start anyway: the first ones may have bad credentials. */
+    private static final long HEAD_START_SECONDS = 10;
 
     private final List<NodeAgent> agents = new ArrayList<>();
     private final CompletableFuture<Void> failed = new CompletableFuture<>();
@@ -42,7 +48,7 @@ public final class SimulatedNodes implements AutoCloseable {
             nodes.close();
             throw e;
         }
-        nodes.agents.forEach(NodeAgent::start);
+        nodes.startAgents();
         KubeConfig volumes = config.volumes();
         if (volumes != null) {
             Runnable work =
@@ -53,6 +59,29 @@ public final class SimulatedNodes implements AutoCloseable {
             nodes.ready().thenRun(() -> Thread.ofVirtual().name("volumes").start(work));
         }
         return nodes;
+    }
+
+    /**
+     * The first nodes try again and again until the API server is there. The others wait for one of
+     * them, because the attempts of a hundred nodes would delay the server's start by seconds.
+     */
+    private void startAgents() {
+        List<NodeAgent> first = agents.subList(0, Math.min(FIRST_NODES, agents.size()));
+        List<NodeAgent> others = agents.subList(first.size(), agents.size());
+        first.forEach(NodeAgent::start);
+        CompletableFuture.anyOf(readiness(first))
+                .orTimeout(HEAD_START_SECONDS, TimeUnit.SECONDS)
+                .whenComplete((ready, late) -> startUnlessClosed(others));
+    }
+
+    private synchronized void startUnlessClosed(List<NodeAgent> others) {
+        if (!closed) {
+            others.forEach(NodeAgent::start);
+        }
+    }
+
+    private static CompletableFuture<?>[] readiness(List<NodeAgent> agents) {
+        return agents.stream().map(NodeAgent::ready).toArray(CompletableFuture[]::new);
     }
 
     private synchronized void simulateVolumes(
@@ -85,8 +114,7 @@ public final class SimulatedNodes implements AutoCloseable {
 
     /** Completes when all nodes are registered and Ready. */
     public CompletableFuture<Void> ready() {
-        return CompletableFuture.allOf(
-                agents.stream().map(NodeAgent::ready).toArray(CompletableFuture[]::new));
+        return CompletableFuture.allOf(readiness(agents));
     }
 
     /** Completes exceptionally after a failure that the nodes can't recover from. */
