@@ -1,5 +1,6 @@
 package io.jarnetes.node;
 
+import io.jarnetes.base.Rhythm;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
@@ -18,7 +19,13 @@ final class Heartbeat {
     private static final int LEASE_SECONDS = 40;
 
     /** A quarter of the lease's duration, as in kubelets. */
-    static final Duration PERIOD = Duration.ofSeconds(10);
+    private static final Duration PERIOD = Duration.ofSeconds(10);
+
+    /**
+     * Nodes renew in this many groups, whose moments are also those of leader elections. One group
+     * would be a burst of a thousand writes in a large cluster.
+     */
+    private static final int GROUPS = 5;
 
     private final ApiClient client;
     private final KubeObject node;
@@ -31,6 +38,12 @@ final class Heartbeat {
         this.node = node;
         this.clock = clock;
         this.log = log;
+    }
+
+    /** The time until this node's next beat. */
+    Duration untilNext() {
+        int group = Math.floorMod(node.name().hashCode(), GROUPS);
+        return Rhythm.untilNext(PERIOD, PERIOD.dividedBy(GROUPS).multipliedBy(group));
     }
 
     /** Renews the Lease once. After a failure, the next beat tries again. */

@@ -114,7 +114,7 @@ final class NodeAgent implements AutoCloseable {
                 if (reported.plus(STATUS_PERIOD).isBefore(monotonic.instant()) && reported()) {
                     reported = monotonic.instant();
                 }
-                Thread.sleep(Heartbeat.PERIOD);
+                Thread.sleep(heartbeat.untilNext());
             }
         } catch (InterruptedException | StoppedException e) {
             Thread.currentThread().interrupt();

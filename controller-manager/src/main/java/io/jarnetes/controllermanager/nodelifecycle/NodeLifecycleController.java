@@ -1,5 +1,6 @@
 package io.jarnetes.controllermanager.nodelifecycle;
 
+import io.jarnetes.base.Rhythm;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.controllermanager.framework.Controller;
 import io.jarnetes.controllermanager.framework.ControllerContext;
@@ -137,7 +138,7 @@ public final class NodeLifecycleController {
         if (node == null) {
             return;
         }
-        keyed.addAfter(name, period);
+        keyed.addAfter(name, Rhythm.untilNext(period, monotonic));
         boolean lost = silent(node) && !node.condition("Ready").status().equals("Unknown");
         if (lost) {
             node = markUnknown(node);

@@ -1,6 +1,7 @@
 package io.jarnetes.kubeclient.component;
 
 import io.jarnetes.base.MonotonicClock;
+import io.jarnetes.base.Rhythm;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
@@ -106,7 +107,7 @@ public final class LeaderElector {
         Instant renewed = monotonic.instant();
         while (Duration.between(renewed, monotonic.instant()).compareTo(settings.renewDeadline())
                 < 0) {
-            Thread.sleep(settings.retryPeriod());
+            Thread.sleep(Rhythm.untilNext(settings.retryPeriod()));
             if (tryOnce()) {
                 renewed = monotonic.instant();
             } else if (observed != null && !heldByUs(observed)) {

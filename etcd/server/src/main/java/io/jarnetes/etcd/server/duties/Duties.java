@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.duties;
 
+import io.jarnetes.base.Rhythm;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
@@ -16,12 +17,14 @@ import io.jarnetes.etcd.server.member.MemberEvents;
 import io.jarnetes.etcd.storage.lease.Lessor;
 import io.jarnetes.etcd.storage.mvcc.Mvcc;
 import io.jarnetes.etcd.storage.v2store.V2Store;
-import io.netty.util.concurrent.Future;
+import io.netty.channel.EventLoop;
 import java.net.URI;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -45,6 +48,7 @@ public final class Duties implements MemberEvents, AutoCloseable {
     private final AutoCompactor compactor;
     private final CorruptionChecker checker;
     private final ServerTime time;
+    private final EventLoop loop;
     private final Supervisor supervisor;
     private final Log log;
     private final List<Future<?>> timers = new ArrayList<>();
@@ -64,16 +68,17 @@ public final class Duties implements MemberEvents, AutoCloseable {
         this.compactor = compactor;
         this.checker = checker;
         this.time = time;
+        this.loop = member.runtime().loops().next();
         this.supervisor = member.supervisor();
         this.log = log;
     }
 
     public void start() {
-        every("leases", LEASE_MILLIS, this::leases);
+        inRhythm("leases", LEASE_MILLIS, this::leases);
         following = time.follow(unlessClosed("leases", this::leases));
-        every("keys of API v2", LEASE_MILLIS, this::keysOfV2);
-        every("versions", VERSION_MILLIS, versions::check);
-        every("watchers", WATCH_MILLIS, this::watchers);
+        inRhythm("keys of API v2", LEASE_MILLIS, this::keysOfV2);
+        inRhythm("versions", VERSION_MILLIS, versions::check);
+        inRhythm("watchers", WATCH_MILLIS, this::watchers);
         compactor
                 .intervalMillis()
                 .ifPresent(millis -> every("auto compaction", millis, compactor::check));
@@ -100,13 +105,15 @@ public final class Duties implements MemberEvents, AutoCloseable {
         }
     }
 
+    /** Runs the work periodically, for the first time after a whole period. */
     public void every(String name, long millis, Runnable work) {
         Runnable round = unlessClosed(name, work);
-        timers.add(
-                member.runtime()
-                        .loops()
-                        .next()
-                        .scheduleAtFixedRate(round, millis, millis, TimeUnit.MILLISECONDS));
+        timers.add(loop.scheduleAtFixedRate(round, millis, millis, TimeUnit.MILLISECONDS));
+    }
+
+    /** Runs frequent work together with other periodic work, see {@link Rhythm}. */
+    private void inRhythm(String name, long millis, Runnable work) {
+        timers.add(Rhythm.schedule(loop, Duration.ofMillis(millis), unlessClosed(name, work)));
     }
 
     private Runnable unlessClosed(String name, Runnable work) {

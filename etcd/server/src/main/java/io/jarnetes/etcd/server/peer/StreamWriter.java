@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.peer;
 
+import io.jarnetes.base.Rhythm;
 import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.raft.message.Message;
 import io.jarnetes.etcd.raft.message.MessageType;
@@ -10,10 +11,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.DefaultHttpContent;
-import io.netty.util.concurrent.ScheduledFuture;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -123,12 +124,10 @@ final class StreamWriter {
 
         void begin() {
             heartbeats =
-                    channel.eventLoop()
-                            .scheduleAtFixedRate(
-                                    context.supervisor().periodic("heartbeat", this::heartbeat),
-                                    HEARTBEAT_MILLIS,
-                                    HEARTBEAT_MILLIS,
-                                    TimeUnit.MILLISECONDS);
+                    Rhythm.schedule(
+                            channel.eventLoop(),
+                            Duration.ofMillis(HEARTBEAT_MILLIS),
+                            context.supervisor().periodic("heartbeat", this::heartbeat));
             channel.closeFuture().addListener(f -> closed());
         }
 

@@ -1,0 +1,49 @@
+package io.jarnetes.base;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Lets periodic work of different threads and programs happen at the same moments: at the multiples
+ * of its period on the machine's monotonic clock.
+ *
+ * <p>Work that wakes an idle processor runs with cold caches, and costs several times as much as
+ * work that directly follows other work. Writes that arrive together also share Raft's messages and
+ * the syncs of the disk.
+ */
+public final class Rhythm {
+
+    private Rhythm() {}
+
+    /** The time until the next beat: at most the period. */
+    public static Duration untilNext(Duration period) {
+        return untilNext(period, Duration.ZERO);
+    }
+
+    /** The same for beats that come {@code offset} after the multiples of the period. */
+    public static Duration untilNext(Duration period, Duration offset) {
+        return untilNext(period, offset, System.nanoTime());
+    }
+
+    /** The same by another clock than the machine's. */
+    public static Duration untilNext(Duration period, InstantSource clock) {
+        long nowNanos = Duration.between(Instant.EPOCH, clock.instant()).toNanos();
+        return untilNext(period, Duration.ZERO, nowNanos);
+    }
+
+    /** Runs the work at every beat. */
+    public static ScheduledFuture<?> schedule(
+            ScheduledExecutorService executor, Duration period, Runnable work) {
+        return executor.scheduleAtFixedRate(
+                work, untilNext(period).toNanos(), period.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    static Duration untilNext(Duration period, Duration offset, long nowNanos) {
+        long periodNanos = Math.max(1, period.toNanos());
+        return period.minusNanos(Math.floorMod(nowNanos - offset.toNanos(), periodNanos));
+    }
+}
