@@ -95,7 +95,6 @@ public final class ApiServer implements AutoCloseable {
         parts.etcdStart().await(stop);
 
         Hooks hooks = parts.hooks();
-        customs.start().thenRun(() -> hooks.finish(Hooks.DEFINITIONS));
         files.follow(supervisor, log);
         if (config.etcd().encryptionReload()) {
             parts.encryption().follow(Encryption.INTERVAL, supervisor, log);
@@ -109,7 +108,7 @@ public final class ApiServer implements AutoCloseable {
         server.listen(new InetSocketAddress(config.serving().bind(), config.serving().port()));
         closer.add(parts.deadlines(), Deadlines::close).start();
         server.serve(parts.requestFilters());
-        parts.bootstrap().start();
+        parts.bootstrap().start(customs::start);
         log.info("Serving securely on " + NetUtil.toSocketAddressString(server.address()));
     }
 

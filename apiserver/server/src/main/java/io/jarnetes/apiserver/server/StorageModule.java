@@ -16,6 +16,7 @@ import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.registry.Environment;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.Served;
+import io.jarnetes.apiserver.server.registry.ServedResources;
 import io.jarnetes.apiserver.server.registry.conversion.BuiltInConverter;
 import io.jarnetes.apiserver.server.registry.kinds.BuiltInRegistry;
 import io.jarnetes.apiserver.server.registry.managedfields.SchemaFieldManager;
@@ -32,7 +33,6 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** The connection to etcd, the storage, the registry on top of it, and the schemas of both. */
@@ -154,8 +154,8 @@ interface StorageModule {
     }
 
     @Provides
-    static Supplier<ResourceTable> served(CustomResources customs) {
-        return customs::table;
+    static ServedResources served(CustomResources customs) {
+        return customs;
     }
 
     @Provides

@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.apiserver.server.storage.FakeEtcdKv;
 import io.jarnetes.base.Eventually;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests definitions that are created all at once, as installations do, some of which want the same
- * names.
+ * names, and that a server finds all at once when it starts.
  */
 @Timeout(60)
 class DefinitionsAtOnceTest {
@@ -45,6 +46,34 @@ class DefinitionsAtOnceTest {
             throws Exception {
         String path = DEFINITIONS + "/" + plural + ".g" + group + ".example.com";
         return client.call("GET", path, ADMIN, "").body().contains(text);
+    }
+
+    /** The server doesn't read the stored definitions before it listens, or before it is ready. */
+    @Test
+    void theFirstRequestsAfterARestartFindAllCustomResources() throws Exception {
+        FakeEtcdKv etcd = new FakeEtcdKv();
+        try (ServedApi api = new ServedApi(dir, etcd);
+                ServedClient client = new ServedClient(api.url())) {
+            for (int i = 0; i < GROUPS; i++) {
+                int group = i;
+                assertThat(
+                                client.call("POST", DEFINITIONS, ADMIN, definition(group, "as"))
+                                        .status())
+                        .isEqualTo(201);
+                Eventually.until(
+                        "group " + group + " to be established",
+                        () -> condition(client, group, "as", "InitialNamesAccepted"));
+            }
+        }
+        String last = "g" + (GROUPS - 1) + ".example.com";
+        for (String path : List.of("/apis/" + last + "/v1/as", "/apis", "/openapi/v3")) {
+            try (ServedApi api = new ServedApi(dir, etcd);
+                    ServedClient client = new ServedClient(api.url())) {
+                ServedClient.Reply reply = client.call("GET", path, ADMIN, "");
+                assertThat(reply.status()).as(path).isEqualTo(200);
+                assertThat(reply.body()).as(path).contains(last);
+            }
+        }
     }
 
     @Test

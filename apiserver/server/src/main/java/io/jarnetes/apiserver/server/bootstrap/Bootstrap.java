@@ -104,8 +104,12 @@ public final class Bootstrap implements AutoCloseable {
         this.steps = new Steps(hooks, supervisor, () -> storage.createTogether(false), log);
     }
 
-    /** Starts; {@link Hooks} show the progress. */
-    public void start() {
+    /**
+     * Starts; {@link Hooks} show the progress.
+     *
+     * @param definitions begins to read the CustomResourceDefinitions; called when the rest is done
+     */
+    public void start(Runnable definitions) {
         storage.createTogether(true);
         steps.loop("namespaces", Hooks.NAMESPACES, NAMESPACES, this::namespaces);
         if (settings.rbac) {
@@ -137,6 +141,7 @@ public final class Bootstrap implements AutoCloseable {
         steps.once("token-tracking", Hooks.TOKEN_TRACKING, this::tokenTracking);
         steps.once("api-services", Hooks.API_SERVICES, this::apiServices);
         identity();
+        steps.afterwards("definitions", Duration.ZERO, definitions);
         steps.afterwards("caches", CACHES, storage::loadCaches);
         steps.allBegun();
     }

@@ -30,9 +30,6 @@ public final class Hooks {
      */
     public static final String INFORMERS = "generic-apiserver-start-informers";
 
-    /** The existing custom resources must be served. */
-    public static final String DEFINITIONS = "crd-informer-synced";
-
     private static final List<String> FIRST =
             List.of(
                     "start-apiserver-admission-initializer",
@@ -42,7 +39,8 @@ public final class Hooks {
                     "storage-object-count-tracker-hook",
                     "start-apiextensions-informers",
                     "start-apiextensions-controllers",
-                    DEFINITIONS,
+                    // Requests that need the definitions wait for them, see CustomResources.
+                    "crd-informer-synced",
                     NAMESPACES,
                     "peer-endpoint-reconciler-controller",
                     AUTHENTICATION,
@@ -89,7 +87,6 @@ public final class Hooks {
                         AUTHENTICATION,
                         TOKEN_TRACKING,
                         API_SERVICES,
-                        DEFINITIONS,
                         INFORMERS)
                 .forEach(name -> Optional.ofNullable(done.get(name)).ifPresent(f -> f.set(false)));
     }

@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.customresources;
 
 import io.jarnetes.apiserver.schema.ApiGroup;
 import io.jarnetes.apiserver.schema.GroupResource;
+import io.jarnetes.apiserver.schema.GroupVersion;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
@@ -19,6 +20,7 @@ import io.jarnetes.apiserver.server.openapi.OpenApiV3;
 import io.jarnetes.apiserver.server.printers.Tables;
 import io.jarnetes.apiserver.server.registry.Environment;
 import io.jarnetes.apiserver.server.registry.Registry;
+import io.jarnetes.apiserver.server.registry.ServedResources;
 import io.jarnetes.apiserver.server.registry.conversion.BuiltInConverter;
 import io.jarnetes.apiserver.server.registry.managedfields.SchemaFieldManager;
 import io.jarnetes.apiserver.server.reviews.HookClients;
@@ -35,6 +37,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
@@ -45,9 +48,13 @@ import tools.jackson.databind.node.ObjectNode;
  * Serves the resources that CustomResourceDefinitions declare. It follows the definitions, accepts
  * their names, adds their resources to the built-in ones, and removes the instances of a definition
  * that is deleted.
+ *
+ * <p>A thousand stored definitions are a hundred megabytes, so the server is ready before it has
+ * read them. Requests that depend on them wait, and so no client ever finds a custom resource
+ * missing.
  */
 @Singleton
-public final class CustomResources implements AutoCloseable {
+public final class CustomResources implements ServedResources, AutoCloseable {
 
     private static final GroupResource DEFINITIONS =
             new GroupResource("apiextensions.k8s.io", "customresourcedefinitions");
@@ -89,6 +96,7 @@ public final class CustomResources implements AutoCloseable {
     private boolean unpublished;
     private volatile Served served;
     private volatile Published published;
+    private final CompletableFuture<Void> synced = new CompletableFuture<>();
     private @Nullable Informer informer;
 
     private record Installed(JsonNode spec, CustomDefinition definition) {}
@@ -147,22 +155,52 @@ public final class CustomResources implements AutoCloseable {
         this.cleanup = new InstanceCleanup(registry, writer, environment::now, log);
     }
 
-    /** Begins to follow the definitions; completes when the existing ones are served. */
-    public CompletableFuture<Void> start() {
-        Informer follower =
+    /** Begins to follow the definitions, unless a request has needed them already. */
+    public synchronized void start() {
+        if (informer != null || synced.isDone()) {
+            return;
+        }
+        informer =
                 Informer.start(
                         registry.store(DEFINITIONS.group(), DEFINITIONS.resource()),
                         new Definitions(),
                         DeclaredSchema::read,
                         supervisor,
                         log);
-        informer = follower;
-        return follower.synced();
+        informer.synced().thenRun(() -> synced.complete(null));
     }
 
-    /** All resources that are served now. */
-    public ResourceTable table() {
-        return served.table();
+    @Override
+    public ResourceTable all() {
+        return complete().table();
+    }
+
+    @Override
+    public ResourceTable including(GroupVersion version, String resource) {
+        return synced.isDone() || builtIn.find(version, resource).isPresent()
+                ? served.table()
+                : all();
+    }
+
+    /** What is served, once the stored definitions have been read. */
+    private Served complete() {
+        if (!synced.isDone()) {
+            start();
+        }
+        try {
+            synced.get();
+            return served;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw stillStarting();
+        } catch (ExecutionException e) {
+            throw stillStarting();
+        }
+    }
+
+    private static ApiException stillStarting() {
+        return ApiException.serviceUnavailable(
+                "the request has been made before all known HTTP paths have been installed, please try again");
     }
 
     /** The types of everything that is served now, for server-side apply. */
@@ -191,7 +229,7 @@ public final class CustomResources implements AutoCloseable {
     }
 
     private Published published() {
-        Served now = served;
+        Served now = complete();
         Published last = published;
         if (last.served() != now) {
             List<CustomSchemas.Resource> resources = new ArrayList<>();
@@ -428,7 +466,8 @@ public final class CustomResources implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        synced.completeExceptionally(new IllegalStateException("the server has stopped"));
         if (informer != null) {
             informer.close();
         }

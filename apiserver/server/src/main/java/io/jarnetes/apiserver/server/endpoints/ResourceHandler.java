@@ -25,6 +25,7 @@ import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.Served;
+import io.jarnetes.apiserver.server.registry.ServedResources;
 import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.registry.kinds.BuiltInRegistry;
 import io.jarnetes.apiserver.server.registry.managedfields.ServerSideApply;
@@ -36,7 +37,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Everything below {@code /api/V/} and {@code /apis/G/V/}: finds the resource and passes the
@@ -44,7 +44,7 @@ import java.util.function.Supplier;
  */
 public final class ResourceHandler implements ApiHandler {
 
-    private final Supplier<ResourceTable> table;
+    private final ServedResources table;
     private final Registry registry;
     private final TreeCodec codec;
     private final VersionConverter converter;
@@ -61,7 +61,7 @@ public final class ResourceHandler implements ApiHandler {
      */
     @Inject
     public ResourceHandler(
-            Supplier<ResourceTable> table,
+            ServedResources table,
             Registry registry,
             @Served TreeCodec codec,
             VersionConverter converter,
@@ -94,7 +94,7 @@ public final class ResourceHandler implements ApiHandler {
     public void handle(ApiRequest request, ApiResponse response) throws Exception {
         RequestInfo info = request.info();
         GroupVersion version = new GroupVersion(info.apiGroup(), info.apiVersion());
-        ResourceTable served = table.get();
+        ResourceTable served = table.including(version, info.resource());
         if (!served.has(version)) {
             if (served.group(version.group()).isPresent() && !custom(served, version)) {
                 throw ApiException.noSuchResource();

@@ -4,7 +4,6 @@ import io.jarnetes.apiserver.schema.ApiGroup;
 import io.jarnetes.apiserver.schema.GroupVersion;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.server.aggregation.Aggregation;
-import io.jarnetes.apiserver.server.customresources.CustomResources;
 import io.jarnetes.apiserver.server.discovery.Discovery;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
@@ -12,6 +11,7 @@ import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.http.answers.Answers;
 import io.jarnetes.apiserver.server.http.answers.Documents;
 import io.jarnetes.apiserver.server.http.answers.PathMux;
+import io.jarnetes.apiserver.server.registry.ServedResources;
 import jakarta.inject.Inject;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -22,7 +22,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class DiscoveryPaths {
 
-    private final CustomResources own;
+    private final ResourceTable builtIn;
+    private final ServedResources own;
     private final Aggregation others;
     private final PublicAddress address;
     private final Documents documents;
@@ -33,7 +34,12 @@ final class DiscoveryPaths {
      */
     @Inject
     DiscoveryPaths(
-            CustomResources own, Aggregation others, PublicAddress address, Documents documents) {
+            ResourceTable builtIn,
+            ServedResources own,
+            Aggregation others,
+            PublicAddress address,
+            Documents documents) {
+        this.builtIn = builtIn;
         this.own = own;
         this.others = others;
         this.address = address;
@@ -47,7 +53,7 @@ final class DiscoveryPaths {
         mux.handle("/apis", this::groups);
         mux.handle("/apis/", this::groups);
         mux.handlePrefix("/apis/", this::group);
-        for (ApiGroup group : table().groups()) {
+        for (ApiGroup group : builtIn.groups()) {
             String root = group.name().isEmpty() ? "/api" : "/apis/" + group.name();
             if (!group.name().isEmpty()) {
                 mux.handle(root, this::group);
@@ -62,7 +68,7 @@ final class DiscoveryPaths {
 
     /** All resources that are served now. */
     private ResourceTable table() {
-        return others.with(own.table());
+        return others.with(own.all());
     }
 
     private Discovery discovery() {

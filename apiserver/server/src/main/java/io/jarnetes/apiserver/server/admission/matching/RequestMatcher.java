@@ -10,6 +10,7 @@ import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.registry.ServedResources;
 import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
 import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.Trees;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -38,7 +38,7 @@ public final class RequestMatcher {
                     "mutatingadmissionpolicybindings");
 
     private final Listers listers;
-    private final Supplier<ResourceTable> served;
+    private final ServedResources served;
     private final VersionConverter converter;
 
     /**
@@ -46,8 +46,7 @@ public final class RequestMatcher {
      * @param converter between the versions of all of them
      */
     @Inject
-    public RequestMatcher(
-            Listers listers, Supplier<ResourceTable> served, VersionConverter converter) {
+    public RequestMatcher(Listers listers, ServedResources served, VersionConverter converter) {
         this.listers = listers;
         this.served = served;
         this.converter = converter;
@@ -111,7 +110,7 @@ public final class RequestMatcher {
 
     private Optional<ResourceDefinition> definition(AdmissionAttributes request) {
         GroupVersion version = new GroupVersion(request.group(), request.version());
-        return served.get().find(version, request.resource());
+        return served.including(version, request.resource()).find(version, request.resource());
     }
 
     private Match own(AdmissionAttributes request) {
@@ -132,7 +131,7 @@ public final class RequestMatcher {
         if (own == null || !own.isStored()) {
             return List.of();
         }
-        return served.get().all().stream()
+        return served.including(own.groupVersion(), own.plural()).all().stream()
                 .filter(each -> each.storagePrefix().equals(own.storagePrefix()))
                 .filter(each -> !each.equals(own))
                 .filter(each ->
@@ -218,7 +217,7 @@ public final class RequestMatcher {
 
     /** Everything that is served now. */
     public ResourceTable served() {
-        return served.get();
+        return served.all();
     }
 
     /**
