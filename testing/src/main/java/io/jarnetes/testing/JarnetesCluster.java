@@ -1,9 +1,11 @@
 package io.jarnetes.testing;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -72,16 +74,13 @@ public final class JarnetesCluster implements AutoCloseable {
         command.addAll(settings.command(dir.toString()));
         CompletableFuture.runAsync(JarnetesCluster::loadClient);
         JarnetesCluster cluster = connect(dir, ServerProcess.start(command, START_LIMIT));
+        // A client's first request loads a thousand classes, which needn't wait for the server. The
+        // client repeats the request until the server listens; its answer doesn't matter.
+        CompletableFuture.runAsync(cluster.client::getKubernetesVersion);
         try {
             cluster.server.awaitReady(START_LIMIT);
             settings.load().forEach(location -> Manifests.load(cluster.client, location, PATIENCE));
-            // The first request is slow, because it loads many classes, and so is the first
-            // snapshot, because controllers are still creating their accounts. So run them in
-            // parallel.
-            CompletableFuture<?> request =
-                    CompletableFuture.runAsync(cluster.client::getKubernetesVersion);
             cluster.save(START);
-            request.join();
             return cluster;
         } catch (RuntimeException | Error e) {
             cluster.close();
@@ -91,10 +90,14 @@ public final class JarnetesCluster implements AutoCloseable {
 
     /**
      * Makes a client that nobody uses. This loads the classes for the real one, which can't be made
-     * before the control plane has created its keys.
+     * before the control plane has created its keys, and those that read and write objects.
      */
     private static void loadClient() {
-        new KubernetesClientBuilder().withConfig(Config.empty()).build().close();
+        try (KubernetesClient unused =
+                new KubernetesClientBuilder().withConfig(Config.empty()).build()) {
+            KubernetesSerialization json = unused.getKubernetesSerialization();
+            json.unmarshal(json.asJson(new Namespace()), Namespace.class);
+        }
     }
 
     /** Loads the client's classes in this JVM while the control plane starts in the other one. */
