@@ -1,6 +1,7 @@
 package io.jarnetes.bench;
 
 import io.jarnetes.bench.apiserver.ApiserverBench;
+import io.jarnetes.bench.apiserver.FirstCreations;
 import io.jarnetes.bench.measure.Figures;
 import io.jarnetes.bench.measure.Make;
 import io.netty.channel.EventLoopGroup;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * {@code AREA TARGETS OUT CACHE [PARTS] :: OUR COMMAND :: THEIR COMMAND :: OUR COMMAND FOR MANY
- * MEMBERS}; for {@code apiserver} the last is etcd's command, and theirs may be empty. Writes the
+ * MEMBERS}; for the API server the last is etcd's command, and theirs may be empty. Writes the
  * table to OUT and to standard output; exit status 1 when a figure misses its must. CACHE keeps
  * data that takes long to create.
  */
@@ -48,7 +49,7 @@ final class Main {
             throw new IllegalArgumentException(
                     "wrong arguments; call this by hack/bench: " + Arrays.toString(args));
         }
-        boolean api = words.getFirst().equals("apiserver");
+        boolean api = words.getFirst().endsWith("apiserver");
         Figures figures = new Figures(Path.of(words.get(1)), !api);
         List<String> chosen = words.subList(4, words.size());
         Path work = Files.createTempDirectory("jarnetes-bench");
@@ -70,23 +71,20 @@ final class Main {
         Make ours = new Make("Jarnetes", parts.get(1));
         Make theirs = new Make(THEIRS, parts.get(2));
         Make together = new Make("Jarnetes, one JVM", parts.get(3));
+        Make etcd = new Make(THEIRS, parts.get(3));
+        List<Make> peers = parts.get(2).isEmpty() ? List.of() : List.of(theirs);
+        Path cache = Path.of(words.get(3));
+        Path pki = cache.resolve("pki");
         switch (words.getFirst()) {
             case "cluster" ->
                     new ClusterBench(figures, work, loops, ours, theirs, together).run(chosen);
-            case "storage" -> {
-                Path cache = Path.of(words.get(3));
-                new StorageBench(figures, work, cache, loops, ours, theirs).run(chosen);
-            }
+            case "storage" ->
+                    new StorageBench(figures, work, cache, loops, ours, theirs).run(chosen);
+            case "first-seconds" -> new FirstPuts(figures, work, loops).run(ours, theirs);
             case "apiserver" ->
-                    new ApiserverBench(
-                                    figures,
-                                    work,
-                                    Path.of(words.get(3)).resolve("pki"),
-                                    loops,
-                                    ours,
-                                    parts.get(2).isEmpty() ? List.of() : List.of(theirs),
-                                    new Make(THEIRS, parts.get(3)))
-                            .run(chosen);
+                    new ApiserverBench(figures, work, pki, loops, ours, peers, etcd).run(chosen);
+            case "first-seconds-apiserver" ->
+                    new FirstCreations(figures, work, pki, loops, etcd).run(ours, peers);
             default -> throw new IllegalArgumentException("unknown area " + words.getFirst());
         }
         String table = figures.table(api ? "kube-apiserver" : THEIRS);

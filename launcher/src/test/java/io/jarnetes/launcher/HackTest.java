@@ -133,6 +133,25 @@ class HackTest {
         assertThat(tools.ok(flags)).doesNotContain("AOTCache");
     }
 
+    /** {@code hack/run} trains the cache of kube-apiserver only when that program is called. */
+    @Test
+    void theCacheOfUpStandsInForOneThatIsMissingOrOld() throws IOException {
+        Path jar = Files.writeString(dir.resolve("j.jar"), "jar");
+        Path shared = Files.writeString(dir.resolve("j.aot"), "cache");
+        String flags =
+                "JARNETES_JAR=%s; . %s/lib/flags; flags_for kube-apiserver; printf '%%s ' ${flags[@]}"
+                        .formatted(jar, HACK);
+        Instant built = Instant.parse("2026-01-01T00:00:00Z");
+        Files.setLastModifiedTime(jar, FileTime.from(built));
+        Files.setLastModifiedTime(shared, FileTime.from(built.plusSeconds(1)));
+        assertThat(tools.ok(flags)).contains("-XX:AOTCache=" + shared);
+        Path own = Files.writeString(dir.resolve("j-apiserver.aot"), "cache");
+        Files.setLastModifiedTime(own, FileTime.from(built.minusSeconds(1)));
+        assertThat(tools.ok(flags)).contains("-XX:AOTCache=" + shared);
+        Files.setLastModifiedTime(own, FileTime.from(built.plusSeconds(1)));
+        assertThat(tools.ok(flags)).contains("-XX:AOTCache=" + own);
+    }
+
     /**
      * This happens when a folder is used on another kind of machine, or after an update of Java.
      */

@@ -142,10 +142,20 @@ final class ApiConnection implements AutoCloseable {
     /**
      * Sends a request; it waits if the server doesn't allow more streams yet.
      *
-     * @param type the content type of the body, and of the answer if {@code accept} is empty
-     * @param body null for none
+     * @param body JSON; null for none
      */
     void send(String method, String path, String accept, byte @Nullable [] body, Answer answer) {
+        send(method, path, accept, ApiObjects.JSON, body, answer);
+    }
+
+    /** The same with a body of another type than JSON. */
+    void send(
+            String method,
+            String path,
+            String accept,
+            String type,
+            byte @Nullable [] body,
+            Answer answer) {
         Http2Headers headers =
                 new DefaultHttp2Headers(false)
                         .method(method)
@@ -155,8 +165,7 @@ final class ApiConnection implements AutoCloseable {
                         .add("accept", accept)
                         .add("user-agent", "bench");
         if (body != null) {
-            headers.add("content-type", "application/json")
-                    .add("content-length", Integer.toString(body.length));
+            headers.add("content-type", type).add("content-length", Integer.toString(body.length));
         }
         new Http2StreamChannelBootstrap(channel)
                 .handler(new Reader(answer))

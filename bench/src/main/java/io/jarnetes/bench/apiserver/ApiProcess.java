@@ -43,10 +43,10 @@ final class ApiProcess implements AutoCloseable {
     /**
      * Starts the server and waits until it is ready.
      *
-     * @param prefix of its keys in etcd
+     * @param etcdFlags say where etcd is, and which keys in it are this server's
      */
     static ApiProcess start(
-            Make make, Path work, Path pki, int etcdPort, String prefix, EventLoopGroup loops)
+            Make make, Path work, Path pki, List<String> etcdFlags, EventLoopGroup loops)
             throws IOException, InterruptedException {
         int port = FreePorts.take(1).getFirst();
         List<String> words = new ArrayList<>(make.command());
@@ -56,8 +56,6 @@ final class ApiProcess implements AutoCloseable {
                         "--advertise-address=127.0.0.1",
                         "--endpoint-reconciler-type=none",
                         "--secure-port=" + port,
-                        "--etcd-servers=http://127.0.0.1:" + etcdPort,
-                        "--etcd-prefix=" + prefix,
                         "--authorization-mode=Node,RBAC",
                         "--client-ca-file=" + pki.resolve("ca.crt"),
                         "--tls-cert-file=" + pki.resolve("kube-api-server.crt"),
@@ -66,6 +64,7 @@ final class ApiProcess implements AutoCloseable {
                         "--service-account-key-file=" + pki.resolve("service-accounts.crt"),
                         "--service-account-signing-key-file=" + pki.resolve("service-accounts.key"),
                         "--service-cluster-ip-range=10.0.0.0/24"));
+        words.addAll(etcdFlags);
         Files.createDirectories(work);
         Path log = work.resolve("apiserver.log");
         Process process =
@@ -144,6 +143,12 @@ final class ApiProcess implements AutoCloseable {
         CompletableFuture<Integer> status = new CompletableFuture<>();
         connection.send(method, path, accept, body, status::complete);
         return status.orTimeout(ANSWER_SECONDS, TimeUnit.SECONDS).join();
+    }
+
+    /** Stops the server gracefully, and waits until its process has ended. */
+    void stop() throws InterruptedException {
+        process.destroy();
+        process.waitFor();
     }
 
     @Override

@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +54,20 @@ final class ApiRequests implements AutoCloseable {
      */
     Sample run(Form form, long first, long count, DoubleSupplier cpuMicros)
             throws InterruptedException {
+        return run(form, first, number -> number < first + count, cpuMicros);
+    }
+
+    /** Sends requests for some time, and waits for all answers. */
+    Sample runFor(Form form, long millis, DoubleSupplier cpuMicros) throws InterruptedException {
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        return run(form, 0, number -> System.nanoTime() - end < 0, cpuMicros);
+    }
+
+    /**
+     * @param wanted whether the request with a number is still to be sent
+     */
+    private Sample run(Form form, long first, LongPredicate wanted, DoubleSupplier cpuMicros)
+            throws InterruptedException {
         AtomicLong next = new AtomicLong(first);
         AtomicInteger refusal = new AtomicInteger(-1);
         CountDownLatch ended = new CountDownLatch(CLIENTS);
@@ -65,7 +81,7 @@ final class ApiRequests implements AutoCloseable {
                             connections.get(i % CONNECTIONS),
                             form,
                             next,
-                            first + count,
+                            wanted,
                             refusal,
                             histogram,
                             ended)
@@ -80,11 +96,11 @@ final class ApiRequests implements AutoCloseable {
         }
         Histogram all = Histogram.sum(histograms);
         return new Sample(
-                count * 1e9 / nanos,
+                all.total() * 1e9 / nanos,
                 all.percentile(50),
                 all.percentile(99),
                 all.percentile(100),
-                used / count);
+                used / all.total());
     }
 
     @Override
@@ -97,7 +113,7 @@ final class ApiRequests implements AutoCloseable {
         private final ApiConnection connection;
         private final Form form;
         private final AtomicLong numbers;
-        private final long end;
+        private final LongPredicate wanted;
         private final AtomicInteger refusal;
         private final Histogram histogram;
         private final CountDownLatch ended;
@@ -107,14 +123,14 @@ final class ApiRequests implements AutoCloseable {
                 ApiConnection connection,
                 Form form,
                 AtomicLong numbers,
-                long end,
+                LongPredicate wanted,
                 AtomicInteger refusal,
                 Histogram histogram,
                 CountDownLatch ended) {
             this.connection = connection;
             this.form = form;
             this.numbers = numbers;
-            this.end = end;
+            this.wanted = wanted;
             this.refusal = refusal;
             this.histogram = histogram;
             this.ended = ended;
@@ -122,17 +138,13 @@ final class ApiRequests implements AutoCloseable {
 
         void next() {
             long number = numbers.getAndIncrement();
-            if (number >= end || refusal.get() >= 0) {
+            if (!wanted.test(number) || refusal.get() >= 0) {
                 ended.countDown();
                 return;
             }
             began = System.nanoTime();
             connection.send(
-                    form.method,
-                    form.path.of(number),
-                    "application/json",
-                    form.body.of(number),
-                    this);
+                    form.method, form.path.of(number), ApiObjects.JSON, form.body.of(number), this);
         }
 
         @Override

@@ -1,13 +1,20 @@
 package io.jarnetes.bench.apiserver;
 
-import io.jarnetes.base.FreePorts;
+import static io.jarnetes.bench.apiserver.ApiObjects.PROTOBUF;
+import static io.jarnetes.bench.apiserver.ApiObjects.TABLE;
+import static io.jarnetes.bench.apiserver.ApiObjects.bytes;
+import static io.jarnetes.bench.apiserver.ApiObjects.collection;
+import static io.jarnetes.bench.apiserver.ApiObjects.configMaps;
+import static io.jarnetes.bench.apiserver.ApiObjects.customCollection;
+import static io.jarnetes.bench.apiserver.ApiObjects.customResources;
+import static io.jarnetes.bench.apiserver.ApiObjects.pods;
+
 import io.jarnetes.bench.measure.Figures;
 import io.jarnetes.bench.measure.Histogram;
 import io.jarnetes.bench.measure.Make;
 import io.jarnetes.bench.measure.Sample;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,22 +44,7 @@ public final class ApiserverBench {
     private static final int CHANGES_A_SECOND = 50;
     private static final int CHANGES = 10 * CHANGES_A_SECOND;
 
-    private static final long SERVED_SECONDS = 20;
-    private static final long TRY_MILLIS = 20;
-
-    /** Defines custom resources with the same content as ConfigMaps. */
-    private static final String DEFINITION =
-            """
-            {"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition",\
-            "metadata":{"name":"settings.bench.example.com"},"spec":{"group":"bench.example.com",\
-            "scope":"Namespaced","names":{"plural":"settings","kind":"Setting"},"versions":[{\
-            "name":"v1","served":true,"storage":true,"schema":{"openAPIV3Schema":{"type":"object",\
-            "properties":{"data":{"type":"object","additionalProperties":{"type":"string"}}}}}}]}}\
-            """;
-
     private static final List<String> PARTS = List.of("requests", "lists", "watches");
-    private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
-    private static final String TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io";
 
     private final Figures figures;
     private final Path work;
@@ -91,13 +83,11 @@ public final class ApiserverBench {
      */
     public void run(List<String> chosen) throws IOException, InterruptedException {
         List<String> parts = chosen.isEmpty() ? PARTS : chosen;
-        int port = FreePorts.take(2).getFirst();
-        Process store = startEtcd(port);
         List<Side> sides = new ArrayList<>();
-        try {
-            sides.add(new Side(start(ours, port, "ours"), true));
+        try (ApiStore store = ApiStore.start(etcd, work.resolve("etcd"))) {
+            sides.add(new Side(store.serve(ours, work.resolve("ours"), pki, loops), true));
             for (Make peer : peers) {
-                sides.add(new Side(start(peer, port, "theirs"), false));
+                sides.add(new Side(store.serve(peer, work.resolve("theirs"), pki, loops), false));
             }
             fill(sides);
             for (String part : parts) {
@@ -114,79 +104,21 @@ public final class ApiserverBench {
             for (Side side : sides) {
                 side.server.close();
             }
-            store.destroyForcibly().waitFor();
         }
-    }
-
-    private Process startEtcd(int port) throws IOException {
-        List<String> words = new ArrayList<>(etcd.command());
-        String client = "http://127.0.0.1:" + port;
-        String peer = "http://127.0.0.1:" + FreePorts.take(1).getFirst();
-        words.addAll(
-                List.of(
-                        "--data-dir=" + work.resolve("etcd"),
-                        "--listen-client-urls=" + client,
-                        "--advertise-client-urls=" + client,
-                        "--listen-peer-urls=" + peer,
-                        "--initial-advertise-peer-urls=" + peer,
-                        "--initial-cluster=default=" + peer,
-                        "--quota-backend-bytes=8589934592",
-                        "--log-level=error"));
-        return new ProcessBuilder(words)
-                .redirectErrorStream(true)
-                .redirectOutput(work.resolve("etcd.log").toFile())
-                .start();
-    }
-
-    private ApiProcess start(Make make, int etcdPort, String name)
-            throws IOException, InterruptedException {
-        return ApiProcess.start(make, work.resolve(name), pki, etcdPort, "/" + name, loops);
-    }
-
-    private static String collection(String namespace, String resource) {
-        return "/api/v1/namespaces/" + namespace + "/" + resource;
     }
 
     private void fill(List<Side> sides) throws IOException, InterruptedException {
         for (Side side : sides) {
-            try (ApiConnection connection = side.server.connect()) {
-                for (String namespace : List.of("lists", "requests", "watches")) {
-                    side.server.create(
-                            connection,
-                            "/api/v1/namespaces",
-                            bytes("{\"metadata\":{\"name\":\"" + namespace + "\"}}"));
-                    // Pods need this account, and no controller is running to create it.
-                    side.server.create(
-                            connection,
-                            collection(namespace, "serviceaccounts"),
-                            bytes("{\"metadata\":{\"name\":\"default\"}}"));
-                }
+            for (String namespace : List.of("lists", "requests", "watches")) {
+                ApiObjects.createNamespace(side.server, namespace);
             }
-            define(side.server);
+            ApiObjects.define(side.server);
             List<ApiRequests.Form> forms =
                     List.of(configMaps("lists"), pods("lists"), customResources("lists"));
             for (ApiRequests.Form form : forms) {
                 try (ApiRequests clients = new ApiRequests(side.server)) {
                     clients.run(form, 0, OBJECTS, side.server::cpuMicros);
                 }
-            }
-        }
-    }
-
-    /** Defines a kind of custom resource, and waits until it is served. */
-    private static void define(ApiProcess server) throws IOException, InterruptedException {
-        try (ApiConnection connection = server.connect()) {
-            server.create(
-                    connection,
-                    "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
-                    bytes(DEFINITION));
-            String path = customCollection("lists");
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SERVED_SECONDS);
-            while (ApiProcess.get(connection, path, "*/*") != 200) {
-                if (System.nanoTime() > deadline) {
-                    throw new IllegalStateException(path + " isn't served");
-                }
-                TimeUnit.MILLISECONDS.sleep(TRY_MILLIS);
             }
         }
     }
@@ -198,6 +130,13 @@ public final class ApiserverBench {
         rounds("get.configmap", get(collection("lists", "configmaps/settings-")), READS, sides);
         rounds("get.custom", get(customCollection("lists") + "/settings-"), READS, sides);
         rounds("get.pod", get(collection("lists", "pods/web-")), READS, sides);
+        for (String verb : List.of("apiserver.create.", "apiserver.get.")) {
+            figures.addQuotient(
+                    verb + "custom.cost",
+                    "times a ConfigMap's CPU",
+                    verb + "custom.cpu",
+                    verb + "configmap.cpu");
+        }
     }
 
     private void rounds(String name, ApiRequests.Form form, int count, List<Side> sides)
@@ -320,62 +259,5 @@ public final class ApiserverBench {
                         + String.format(
                                 Locale.ROOT, "%0" + ApiWatchers.DIGITS + "d", System.nanoTime())
                         + "\"}}");
-    }
-
-    private static ApiRequests.Form configMaps(String namespace) {
-        return settings(collection(namespace, "configmaps"), "");
-    }
-
-    /** Creates custom resources with the same content as the ConfigMaps. */
-    private static ApiRequests.Form customResources(String namespace) {
-        return settings(
-                customCollection(namespace),
-                "\"apiVersion\":\"bench.example.com/v1\",\"kind\":\"Setting\",");
-    }
-
-    private static String customCollection(String namespace) {
-        return "/apis/bench.example.com/v1/namespaces/" + namespace + "/settings";
-    }
-
-    /**
-     * @param type the JSON fields for apiVersion and kind
-     */
-    private static ApiRequests.Form settings(String path, String type) {
-        String settings = "a line of settings\\n".repeat(16);
-        return new ApiRequests.Form(
-                "POST",
-                201,
-                number -> path,
-                number ->
-                        bytes(
-                                "{"
-                                        + type
-                                        + "\"metadata\":{\"name\":\"settings-"
-                                        + number
-                                        + "\",\"labels\":{\"app\":\"web\"}},\"data\":{\"settings\":\""
-                                        + settings
-                                        + "\"}}"));
-    }
-
-    private static ApiRequests.Form pods(String namespace) {
-        String rest =
-                """
-                ","labels":{"app":"web","pod-template-hash":"7d9c8b6f5d"}},"spec":{"containers":[{\
-                "name":"web","image":"registry.example/web:1.2.3","ports":[{"containerPort":8080}],\
-                "env":[{"name":"MODE","value":"production"},{"name":"POD","valueFrom":{"fieldRef":\
-                {"fieldPath":"metadata.name"}}}],"resources":{"requests":{"cpu":"100m","memory":\
-                "128Mi"},"limits":{"memory":"256Mi"}},"readinessProbe":{"httpGet":{"path":"/ready",\
-                "port":8080}},"volumeMounts":[{"name":"settings","mountPath":"/etc/web"}]}],\
-                "volumes":[{"name":"settings","configMap":{"name":"settings"}}]}}\
-                """;
-        return new ApiRequests.Form(
-                "POST",
-                201,
-                number -> collection(namespace, "pods"),
-                number -> bytes("{\"metadata\":{\"name\":\"web-" + number + rest));
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -6,10 +6,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +51,7 @@ public final class Figures {
 
     private final Map<String, Row> rows = new LinkedHashMap<>();
     private final Map<String, Target> targets = new LinkedHashMap<>();
+    private final Set<String> quotients = new HashSet<>();
     private final boolean alone;
 
     /**
@@ -75,8 +79,20 @@ public final class Figures {
         (ours ? row.ours : row.theirs).add(value);
     }
 
+    /** Adds the quotient of two figures of ours. Its target applies also without a peer. */
+    public void addQuotient(String name, String unit, String dividend, String divisor) {
+        add(name, unit, true, ourMedian(dividend) / ourMedian(divisor));
+        quotients.add(name);
+    }
+
+    private double ourMedian(String name) {
+        return median(Objects.requireNonNull(rows.get(name), name).ours);
+    }
+
     private @Nullable Target target(String name, Row row) {
-        return alone || !row.theirs.isEmpty() ? targets.get(name) : null;
+        return alone || !row.theirs.isEmpty() || quotients.contains(name)
+                ? targets.get(name)
+                : null;
     }
 
     private static double median(List<Double> values) {
