@@ -3,7 +3,6 @@ package io.jarnetes.examples.website;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -33,13 +32,7 @@ class WebsiteControllerTest {
     }
 
     private Website website(String image, int replicas) {
-        Website website = new Website();
-        website.setMetadata(
-                new ObjectMetaBuilder().withNamespace(namespace).withName("shop").build());
-        website.setSpec(new Website.Spec());
-        website.getSpec().setImage(image);
-        website.getSpec().setReplicas(replicas);
-        return website;
+        return Websites.of(namespace, "shop", image, replicas);
     }
 
     private void awaitReplicas(Website website, int number) {
