@@ -1,10 +1,8 @@
 package io.jarnetes.apiserver.server.customresources;
 
-import io.jarnetes.apiserver.schema.ApiGroup;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.schema.GroupVersion;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
-import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
@@ -14,7 +12,6 @@ import io.jarnetes.apiserver.server.customresources.schema.StructuralSchema;
 import io.jarnetes.apiserver.server.endpoints.encoding.TablePrinter;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.informers.Informer;
-import io.jarnetes.apiserver.server.openapi.CustomSchemas;
 import io.jarnetes.apiserver.server.openapi.OpenApiV2;
 import io.jarnetes.apiserver.server.openapi.OpenApiV3;
 import io.jarnetes.apiserver.server.printers.Tables;
@@ -31,8 +28,6 @@ import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,23 +54,10 @@ public final class CustomResources implements ServedResources, AutoCloseable {
     private static final GroupResource DEFINITIONS =
             new GroupResource("apiextensions.k8s.io", "customresourcedefinitions");
 
-    private static final String OPENAPI_VERSION = "1.36";
     private static final int STATUS_WRITERS = 8;
 
-    /**
-     * Everything that is served at one moment. A request reads a single snapshot from beginning to
-     * end.
-     */
-    private record Served(
-            ResourceTable table,
-            Map<GroupVersionKind, CustomVersion> versions,
-            Map<GroupVersionKind, CustomDefinition> definitions) {}
-
-    /** The OpenAPI documents of a snapshot, rendered when somebody asks for them. */
-    private record Published(Served served, OpenApiV2 whole, OpenApiV3 documents) {}
-
     private final ResourceTable builtIn;
-    private final Schema schema;
+    private final CustomOpenApi openApi;
     private final Registry registry;
     private final Environment environment;
     private final CustomStores stores;
@@ -94,8 +76,7 @@ public final class CustomResources implements ServedResources, AutoCloseable {
     private final Map<String, ObjectNode> decided = new LinkedHashMap<>();
 
     private boolean unpublished;
-    private volatile Served served;
-    private volatile Published published;
+    private volatile ServedKinds served;
     private final CompletableFuture<Void> synced = new CompletableFuture<>();
     private @Nullable Informer informer;
 
@@ -120,17 +101,12 @@ public final class CustomResources implements ServedResources, AutoCloseable {
             HookClients hooks,
             Log log) {
         this.builtIn = builtIn;
-        this.schema = schema;
+        this.openApi = new CustomOpenApi(schema, builtIn);
         this.registry = registry;
         this.environment = environment;
         this.supervisor = supervisor;
         this.log = log;
-        this.served = new Served(builtIn, Map.of(), Map.of());
-        this.published =
-                new Published(
-                        served,
-                        new OpenApiV2(schema, builtIn, OPENAPI_VERSION),
-                        new OpenApiV3(schema, builtIn, OPENAPI_VERSION));
+        this.served = new ServedKinds(builtIn, Map.of(), Map.of());
         Defaulting defaulting = object -> SchemaDefaults.apply(object, schemaOf(object));
         this.types = new CustomTypes(schema, kind -> served.versions().get(kind));
         this.hooks = hooks;
@@ -183,7 +159,7 @@ public final class CustomResources implements ServedResources, AutoCloseable {
     }
 
     /** What is served, once the stored definitions have been read. */
-    private Served complete() {
+    private ServedKinds complete() {
         if (!synced.isDone()) {
             start();
         }
@@ -220,38 +196,12 @@ public final class CustomResources implements ServedResources, AutoCloseable {
 
     /** OpenAPI 3 of everything that is served now. */
     public OpenApiV3 openApiV3() {
-        return published().documents();
+        return openApi.v3(complete());
     }
 
     /** OpenAPI 2 of everything that is served now. */
     public OpenApiV2 openApiV2() {
-        return published().whole();
-    }
-
-    private Published published() {
-        Served now = complete();
-        Published last = published;
-        if (last.served() != now) {
-            List<CustomSchemas.Resource> resources = new ArrayList<>();
-            now.versions()
-                    .forEach((kind, version) ->
-                            now.table()
-                                    .find(kind)
-                                    .ifPresent(definition ->
-                                            resources.add(
-                                                    new CustomSchemas.Resource(
-                                                            definition,
-                                                            version.declared().text(),
-                                                            version.selectable()))));
-            CustomSchemas schemas = new CustomSchemas(schema, resources);
-            last =
-                    new Published(
-                            now,
-                            last.whole().with(schemas, now.table()),
-                            last.documents().with(schemas, now.table()));
-            published = last;
-        }
-        return last;
+        return openApi.v2(complete());
     }
 
     /** The given tables, extended by those of custom resources. */
@@ -449,20 +399,8 @@ public final class CustomResources implements ServedResources, AutoCloseable {
         unpublished = false;
         List<CustomDefinition> all =
                 installed.values().stream().map(Installed::definition).toList();
-        List<ResourceDefinition> resources = new ArrayList<>();
-        Map<GroupVersionKind, CustomVersion> versions = new HashMap<>();
-        Map<GroupVersionKind, CustomDefinition> definitions = new HashMap<>();
-        for (CustomDefinition definition : all) {
-            resources.addAll(definition.resources());
-            for (CustomVersion version : definition.versions()) {
-                versions.put(definition.kind(version), version);
-                definitions.put(definition.kind(version), definition);
-            }
-        }
-        List<ApiGroup> groups = all.stream().map(CustomDefinition::apiGroup).toList();
-        ResourceTable table = builtIn.plus(groups, resources);
-        served = new Served(table, Map.copyOf(versions), Map.copyOf(definitions));
-        services.settle(groups);
+        served = ServedKinds.of(builtIn, all);
+        services.settle(all.stream().map(CustomDefinition::apiGroup).toList());
     }
 
     @Override
