@@ -113,7 +113,7 @@ final class Converter {
         }
         ArrayNode list = NODES.arrayNode();
         for (JsonNode item : raw) {
-            problems.enter("[" + list.size() + "]");
+            problems.enterItem(list.size());
             list.add(item.isNull() ? zeroValue(field) : value(in, field, item));
             problems.leave();
         }

@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.schema.codec;
 import io.jarnetes.apiserver.schema.TypeSchema;
 import io.jarnetes.base.GoQuote;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,33 +14,50 @@ final class Problems {
     /** Upstream reports no more unknown fields than this. */
     private static final int LIMIT = 100;
 
-    private final List<String> path = new ArrayList<>();
+    private static final int USUAL_DEPTH = 16;
 
-    /** The type that each step of the path is a field of; null for others. */
-    private final List<@Nullable TypeSchema> types = new ArrayList<>();
-
-    private final Set<String> unknown = new LinkedHashSet<>();
-
-    void enter(String step) {
-        enter(null, step);
-    }
+    /** A key of a map, as a step of the path. */
+    private record Key(String name) {}
 
     /**
-     * Enters a field of a type. This runs for every field of every object, so it builds no text.
+     * The names of fields, the places in lists and the keys. A step is taken for every value of
+     * every object, so texts are built only when there is a problem.
      */
-    void enter(@Nullable TypeSchema type, String field) {
-        types.add(type);
-        path.add(field);
+    private Object[] path = new Object[USUAL_DEPTH];
+
+    /** The type that each step of the path is a field of; null for others. */
+    private @Nullable TypeSchema[] types = new TypeSchema[USUAL_DEPTH];
+
+    private int depth;
+    private final Set<String> unknown = new LinkedHashSet<>();
+
+    void enter(String field) {
+        step(null, field);
     }
 
-    /** Enters a key of a map; Go's type errors leave keys out. */
+    void enter(TypeSchema type, String field) {
+        step(type, field);
+    }
+
+    void enterItem(int place) {
+        step(null, place);
+    }
+
     void enterKey(String key) {
-        enter("." + key);
+        step(null, new Key(key));
+    }
+
+    private void step(@Nullable TypeSchema type, Object step) {
+        if (depth == path.length) {
+            path = Arrays.copyOf(path, 2 * depth);
+            types = Arrays.copyOf(types, 2 * depth);
+        }
+        types[depth] = type;
+        path[depth++] = step;
     }
 
     void leave() {
-        path.removeLast();
-        types.removeLast();
+        depth--;
     }
 
     void unknown(String field) {
@@ -57,26 +75,25 @@ final class Problems {
     /** {@code spec.containers[0].name}. */
     private String strictPath() {
         StringBuilder text = new StringBuilder();
-        for (String step : path) {
-            text.append(isField(step) && !text.isEmpty() ? "." : "").append(step);
+        for (int i = 0; i < depth; i++) {
+            switch (path[i]) {
+                case Integer place -> text.append('[').append(place).append(']');
+                case Key key -> text.append('.').append(key.name());
+                default -> text.append(text.isEmpty() ? "" : ".").append(path[i]);
+            }
         }
         return text.toString();
     }
 
-    /** {@code spec.containers.name}, as Go's type errors say it. */
+    /** {@code spec.containers.name}: Go's type errors leave out places and keys. */
     String fieldPath() {
         List<String> fields = new ArrayList<>();
-        for (int i = 0; i < path.size(); i++) {
-            if (isField(path.get(i))) {
-                TypeSchema type = types.get(i);
-                String field = path.get(i);
+        for (int i = 0; i < depth; i++) {
+            if (path[i] instanceof String field) {
+                TypeSchema type = types[i];
                 fields.add(type == null ? field : EmbeddedStructs.path(type.goName(), field));
             }
         }
         return String.join(".", fields);
-    }
-
-    private static boolean isField(String step) {
-        return !step.startsWith("[") && !step.startsWith(".");
     }
 }

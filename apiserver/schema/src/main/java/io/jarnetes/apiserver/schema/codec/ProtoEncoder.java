@@ -170,7 +170,7 @@ final class ProtoEncoder {
     }
 
     private static List<JsonNode> reversed(ArrayNode list) {
-        return list.valueStream().toList().reversed();
+        return List.copyOf(list.values()).reversed();
     }
 
     private void single(FieldSchema field, int number, JsonNode value) {

@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.endpoints.request;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -118,11 +119,12 @@ public final class RequestInfoResolver {
     }
 
     private static List<String> split(String path) {
-        List<String> words = new ArrayList<>();
-        String trimmed = path.replaceAll("^/+|/+$", "");
-        if (!trimmed.isEmpty()) {
-            words.addAll(List.of(trimmed.split("/", -1)));
+        // Slashes at both ends don't count. Splitting drops the empty words at the end by itself.
+        String[] words = path.split("/");
+        int first = 0;
+        while (first < words.length && words[first].isEmpty()) {
+            first++;
         }
-        return words;
+        return new ArrayList<>(Arrays.asList(words).subList(first, words.length));
     }
 }

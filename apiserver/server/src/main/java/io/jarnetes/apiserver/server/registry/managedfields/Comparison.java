@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -137,27 +138,38 @@ final class Comparison {
             @Nullable TypeSchema struct,
             @Nullable ObjectNode before,
             @Nullable ObjectNode after) {
-        TreeSet<String> names = new TreeSet<>();
         if (before != null) {
-            names.addAll(before.propertyNames());
+            for (Map.Entry<String, JsonNode> each : before.properties()) {
+                entry(field, struct, each.getKey(), each.getValue(), get(after, each.getKey()));
+            }
         }
         if (after != null) {
-            names.addAll(after.propertyNames());
-        }
-        for (String name : names) {
-            JsonNode left = get(before, name);
-            JsonNode right = get(after, name);
-            if (left == null && right == null) {
-                continue;
+            for (Map.Entry<String, JsonNode> each : after.properties()) {
+                if (get(before, each.getKey()) == null) {
+                    entry(field, struct, each.getKey(), null, each.getValue());
+                }
             }
-            path.add("f:" + name);
-            if (struct != null) {
-                node(struct.field(name), false, left, right);
-            } else {
-                node(field, true, left, right);
-            }
-            path.removeLast();
         }
+    }
+
+    private void entry(
+            @Nullable FieldSchema field,
+            @Nullable TypeSchema struct,
+            String name,
+            @Nullable JsonNode before,
+            @Nullable JsonNode after) {
+        // An update leaves most of an object alone, and equality is much cheaper to find than
+        // differences. Only types bound the depth, and so how often a subtree is compared.
+        if (struct != null && Objects.equals(before, after)) {
+            return;
+        }
+        path.add("f:" + name);
+        if (struct != null) {
+            node(struct.field(name), false, before, after);
+        } else {
+            node(field, true, before, after);
+        }
+        path.removeLast();
     }
 
     private void list(FieldSchema field, @Nullable JsonNode before, @Nullable JsonNode after) {

@@ -115,16 +115,9 @@ public final class SchemaFieldManager implements FieldManager {
         if (!object.path("metadata").has("managedFields")) {
             return object;
         }
-        ObjectNode copy = JsonNodeFactory.instance.objectNode();
-        object.properties()
-                .forEach(each ->
-                        copy.set(
-                                each.getKey(),
-                                each.getKey().equals("metadata")
-                                        ? each.getValue().deepCopy()
-                                        : each.getValue()));
-        ((ObjectNode) copy.get("metadata")).remove("managedFields");
-        return copy;
+        ObjectNode metadata = object.objectNode().setAll(Meta.of(object));
+        metadata.remove("managedFields");
+        return object.objectNode().setAll(object).set("metadata", metadata);
     }
 
     /**

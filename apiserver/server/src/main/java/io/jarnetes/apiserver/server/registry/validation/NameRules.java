@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -44,12 +45,13 @@ public final class NameRules {
                 value,
                 SUBDOMAIN_LENGTH,
                 SUBDOMAIN_PATTERN,
-                regex(
-                        "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric"
-                                + " characters, '-' or '.', and must start and end with an"
-                                + " alphanumeric character",
-                        SUBDOMAIN,
-                        "example.com"));
+                () ->
+                        regex(
+                                "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric"
+                                        + " characters, '-' or '.', and must start and end with an"
+                                        + " alphanumeric character",
+                                SUBDOMAIN,
+                                "example.com"));
     }
 
     /** A subdomain that can contain underscores. */
@@ -60,12 +62,13 @@ public final class NameRules {
                 value,
                 SUBDOMAIN_LENGTH,
                 Pattern.compile(expression),
-                regex(
-                        "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric"
-                                + " characters, '_', '-' or '.', and must start and end with an"
-                                + " alphanumeric character",
-                        expression,
-                        "example.com"));
+                () ->
+                        regex(
+                                "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric"
+                                        + " characters, '_', '-' or '.', and must start and end with an"
+                                        + " alphanumeric character",
+                                expression,
+                                "example.com"));
     }
 
     public static List<String> dns1123Label(String value) {
@@ -82,13 +85,14 @@ public final class NameRules {
                 value,
                 LABEL_LENGTH,
                 LABEL_PATTERN,
-                regex(
-                        "a lowercase RFC 1123 label must consist of lower case alphanumeric"
-                                + " characters or '-', and must start and end with an"
-                                + " alphanumeric character",
-                        LABEL,
-                        "my-name",
-                        "123-abc"));
+                () ->
+                        regex(
+                                "a lowercase RFC 1123 label must consist of lower case alphanumeric"
+                                        + " characters or '-', and must start and end with an"
+                                        + " alphanumeric character",
+                                LABEL,
+                                "my-name",
+                                "123-abc"));
     }
 
     public static List<String> dns1035Label(String value) {
@@ -96,13 +100,14 @@ public final class NameRules {
                 value,
                 LABEL_LENGTH,
                 LABEL_1035_PATTERN,
-                regex(
-                        "a DNS-1035 label must consist of lower case alphanumeric characters or"
-                                + " '-', start with an alphabetic character, and end with an"
-                                + " alphanumeric character",
-                        LABEL_1035,
-                        "my-name",
-                        "abc-123"));
+                () ->
+                        regex(
+                                "a DNS-1035 label must consist of lower case alphanumeric characters or"
+                                        + " '-', start with an alphabetic character, and end with an"
+                                        + " alphanumeric character",
+                                LABEL_1035,
+                                "my-name",
+                                "abc-123"));
     }
 
     /** A segment of a path: no slash, no percent sign, and neither {@code .} nor {@code ..}. */
@@ -163,14 +168,15 @@ public final class NameRules {
                         value,
                         LABEL_LENGTH,
                         LABEL_VALUE_PATTERN,
-                        regex(
-                                "a valid label must be an empty string or consist of alphanumeric"
-                                        + " characters, '-', '_' or '.', and must start and end with an"
-                                        + " alphanumeric character",
-                                LABEL_VALUE,
-                                "MyValue",
-                                "my_value",
-                                "12345"));
+                        () ->
+                                regex(
+                                        "a valid label must be an empty string or consist of alphanumeric"
+                                                + " characters, '-', '_' or '.', and must start and end with an"
+                                                + " alphanumeric character",
+                                        LABEL_VALUE,
+                                        "MyValue",
+                                        "my_value",
+                                        "12345"));
         errors.replaceAll(
                 error -> error.equals(tooLong(LABEL_LENGTH)) ? tooManyBytes(LABEL_LENGTH) : error);
         return errors;
@@ -184,13 +190,14 @@ public final class NameRules {
                                 value,
                                 SUBDOMAIN_LENGTH,
                                 CONFIG_KEY_PATTERN,
-                                regex(
-                                        "a valid config key must consist of alphanumeric"
-                                                + " characters, '-', '_' or '.'",
-                                        CONFIG_KEY,
-                                        "key.name",
-                                        "KEY_NAME",
-                                        "key-name")));
+                                () ->
+                                        regex(
+                                                "a valid config key must consist of alphanumeric"
+                                                        + " characters, '-', '_' or '.'",
+                                                CONFIG_KEY,
+                                                "key.name",
+                                                "KEY_NAME",
+                                                "key-name")));
         if (value.equals(".")) {
             errors.add("must not be '.'");
         } else if (value.equals("..")) {
@@ -265,12 +272,13 @@ public final class NameRules {
                 value,
                 SUBDOMAIN_LENGTH,
                 Pattern.compile(expression),
-                regex(
-                        "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid"
-                                + " DNS subdomain, which must consist of lower case alphanumeric"
-                                + " characters, '-' or '.' and end with an alphanumeric character",
-                        expression,
-                        "*.example.com"));
+                () ->
+                        regex(
+                                "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid"
+                                        + " DNS subdomain, which must consist of lower case alphanumeric"
+                                        + " characters, '-' or '.' and end with an alphanumeric character",
+                                expression,
+                                "*.example.com"));
     }
 
     /** The name of a port. */
@@ -315,13 +323,13 @@ public final class NameRules {
     }
 
     private static List<String> check(
-            String value, int maxLength, Pattern pattern, String complaint) {
+            String value, int maxLength, Pattern pattern, Supplier<String> complaint) {
         List<String> errors = new ArrayList<>();
         if (value.length() > maxLength) {
             errors.add(tooLong(maxLength));
         }
         if (!pattern.matcher(value).matches()) {
-            errors.add(complaint);
+            errors.add(complaint.get());
         }
         return errors;
     }
