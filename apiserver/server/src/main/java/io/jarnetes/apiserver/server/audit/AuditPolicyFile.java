@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.audit;
 
+import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
@@ -78,10 +79,7 @@ public final class AuditPolicyFile {
             rules.add(file.rule(map(each, path), path));
         }
         if (!file.errors.isEmpty()) {
-            throw new IllegalArgumentException(
-                    file.errors.size() == 1
-                            ? file.errors.getFirst()
-                            : "[" + String.join(", ", file.errors) + "]");
+            throw new IllegalArgumentException(Aggregate.text(file.errors));
         }
         if (rules.isEmpty()) {
             throw new IllegalArgumentException("loaded illegal policy with 0 rules");

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.authentication;
 
+import io.jarnetes.apiserver.server.errors.Aggregate;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,9 +39,7 @@ public final class AuthenticationException extends Exception {
                         .flatMap(each -> Stream.of(each.complaints))
                         .distinct()
                         .toArray(String[]::new);
-        String message =
-                complaints.length == 1 ? complaints[0] : "[" + String.join(", ", complaints) + "]";
-        return new AuthenticationException(message, complaints);
+        return new AuthenticationException(Aggregate.text(List.of(complaints)), complaints);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.authorization;
 
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
+import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.kubemodel.Trees;
@@ -109,7 +110,7 @@ public final class EscalationCheck {
                         + ") is attempting to grant RBAC permissions not currently held:\n"
                         + String.join("\n", texts);
         if (!errors.isEmpty()) {
-            message += "; resolution errors: [" + RbacAuthorizer.aggregate(errors) + "]";
+            message += "; resolution errors: [" + Aggregate.text(errors) + "]";
         }
         throw ApiException.forbidden(resource, name, message);
     }

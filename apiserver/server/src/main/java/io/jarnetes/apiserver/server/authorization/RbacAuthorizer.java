@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.authorization;
 
 import io.jarnetes.apiserver.server.authentication.UserInfo;
+import io.jarnetes.apiserver.server.errors.Aggregate;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,7 @@ public final class RbacAuthorizer implements Authorizer {
             return Decision.allow("RBAC: allowed by " + search.allowedBy);
         }
         return Decision.noOpinion(
-                search.errors.isEmpty() ? "" : "RBAC: " + aggregate(search.errors));
+                search.errors.isEmpty() ? "" : "RBAC: " + Aggregate.text(search.errors));
     }
 
     private static final class Search implements RbacPolicy.Visitor {
@@ -49,11 +50,6 @@ public final class RbacAuthorizer implements Authorizer {
         public void error(String message) {
             errors.add(message);
         }
-    }
-
-    static String aggregate(List<String> errors) {
-        List<String> distinct = errors.stream().distinct().toList();
-        return distinct.size() == 1 ? distinct.getFirst() : "[" + String.join(", ", distinct) + "]";
     }
 
     @Override
@@ -88,6 +84,6 @@ public final class RbacAuthorizer implements Authorizer {
                         errors.add(message);
                     }
                 });
-        return new Rules(resources, paths, false, errors.isEmpty() ? "" : aggregate(errors));
+        return new Rules(resources, paths, false, errors.isEmpty() ? "" : Aggregate.text(errors));
     }
 }

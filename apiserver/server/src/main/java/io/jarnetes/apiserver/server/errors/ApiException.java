@@ -1,9 +1,7 @@
 package io.jarnetes.apiserver.server.errors;
 
 import io.jarnetes.apiserver.schema.GroupResource;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.SequencedSet;
 
 /**
  * An error that becomes one {@code metav1.Status}. The factories use upstream's codes, reasons and
@@ -88,16 +86,14 @@ public final class ApiException extends RuntimeException {
      */
     public static ApiException invalid(
             String group, String kind, String name, List<FieldError> errors) {
-        SequencedSet<String> texts = new LinkedHashSet<>();
-        errors.forEach(error -> texts.add(error.toString()));
         String what = kind + (group.isEmpty() ? "" : "." + group) + " " + Quote.go(name);
-        String why = texts.size() == 1 ? texts.getFirst() : "[" + String.join(", ", texts) + "]";
+        String why = Aggregate.text(errors);
         List<StatusCause> causes = errors.stream().map(FieldError::cause).toList();
         return new ApiException(
                 new ApiStatus(
                         422,
                         "Invalid",
-                        what + " is invalid" + (texts.isEmpty() ? "" : ": " + why),
+                        what + " is invalid" + (errors.isEmpty() ? "" : ": " + why),
                         new StatusDetails(name, group, kind, "", causes, 0)));
     }
 
@@ -223,6 +219,11 @@ public final class ApiException extends RuntimeException {
     }
 
     /** For a request that no server can answer now. */
+    /** An error to which upstream gives no reason: its message is sent as it is, with 500. */
+    public static ApiException unclassified(String message) {
+        return new ApiException(new ApiStatus(500, "", message, null));
+    }
+
     public static ApiException serviceUnavailable(String message) {
         return plain(503, "ServiceUnavailable", message);
     }

@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.options;
 
 import io.jarnetes.apiserver.server.admission.plugins.AdmissionPlugins;
+import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
 import io.jarnetes.apiserver.server.http.HttpServer;
 import io.jarnetes.base.flags.Flag;
@@ -173,7 +174,7 @@ public final class ApiServerFlags {
         });
         checkRequired(errors);
         if (!errors.isEmpty()) {
-            throw new IllegalArgumentException(aggregate(errors));
+            throw new IllegalArgumentException(Aggregate.text(errors));
         }
         AdmissionPlugins.checkOnly(onlyPlugins.get());
         AdmissionPlugins.check(enablePlugins.get(), disablePlugins.get());
@@ -284,10 +285,6 @@ public final class ApiServerFlags {
         if (tlsCertFile.get().isEmpty() != tlsKeyFile.get().isEmpty()) {
             errors.add("--tls-cert-file and --tls-private-key-file must be given together");
         }
-    }
-
-    private static String aggregate(List<String> errors) {
-        return errors.size() == 1 ? errors.getFirst() : "[" + String.join(", ", errors) + "]";
     }
 
     private ApiServerConfig.Serving serving() {

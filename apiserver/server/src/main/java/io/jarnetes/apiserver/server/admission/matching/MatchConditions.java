@@ -5,6 +5,7 @@ import io.jarnetes.apiserver.server.cel.Budget;
 import io.jarnetes.apiserver.server.cel.ExpressionException;
 import io.jarnetes.apiserver.server.cel.Expressions;
 import io.jarnetes.apiserver.server.cel.program.Variables;
+import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,8 +102,7 @@ public final class MatchConditions {
         if (errors.isEmpty()) {
             return MATCHES;
         }
-        return failed(
-                errors.size() == 1 ? errors.getFirst() : "[" + String.join(", ", errors) + "]");
+        return failed(Aggregate.text(errors));
     }
 
     private Outcome failed(String why) {

@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.admission.Operation;
+import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
 import java.math.BigDecimal;
@@ -123,11 +124,7 @@ final class LimitRanger implements AdmissionPlugin {
                 }
             }
             if (!errors.isEmpty()) {
-                throw Refusals.forbidden(
-                        attributes,
-                        errors.size() == 1
-                                ? errors.getFirst()
-                                : "[" + String.join(", ", errors) + "]");
+                throw Refusals.forbidden(attributes, Aggregate.text(errors));
             }
         }
     }

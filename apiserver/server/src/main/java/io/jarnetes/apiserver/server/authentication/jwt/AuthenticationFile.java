@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.authentication.jwt;
 
 import io.jarnetes.apiserver.server.config.ConfigFormat;
+import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
@@ -113,9 +114,7 @@ public record AuthenticationFile(List<Checked> issuers, @Nullable Anonymous anon
                             "enabled should be set to true when conditions are defined"));
         }
         if (!errors.isEmpty()) {
-            List<String> texts = errors.stream().map(FieldError::toString).distinct().toList();
-            throw new IllegalArgumentException(
-                    texts.size() == 1 ? texts.getFirst() : "[" + String.join(", ", texts) + "]");
+            throw new IllegalArgumentException(Aggregate.text(errors));
         }
         return new AuthenticationFile(List.copyOf(checked), anonymous);
     }

@@ -1,6 +1,8 @@
 package io.jarnetes.apiserver.server.authorization.modes;
 
+import io.jarnetes.apiserver.server.cel.compile.Checker;
 import io.jarnetes.apiserver.server.config.ConfigFormat;
+import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.validation.NameRule;
 import io.jarnetes.kubemodel.Trees;
@@ -92,9 +94,7 @@ public record AuthorizerFile(List<Entry> authorizers) {
             entries.add(checker.entry(item, "authorizers[" + entries.size() + "]"));
         }
         if (!checker.errors.isEmpty()) {
-            List<String> texts = checker.errors.stream().map(FieldError::toString).toList();
-            throw new IllegalArgumentException(
-                    texts.size() == 1 ? texts.getFirst() : "[" + String.join(", ", texts) + "]");
+            throw new IllegalArgumentException(Aggregate.text(checker.errors));
         }
         return new AuthorizerFile(entries);
     }
@@ -243,7 +243,7 @@ public record AuthorizerFile(List<Entry> authorizers) {
                                 FieldError.invalid(
                                         path + "type",
                                         "InClusterConfig",
-                                        "is not supported yet: use KubeConfigFile"));
+                                        "is not allowed for kube-apiserver: use KubeConfigFile"));
                 default ->
                         oneOf(
                                 settings.connection(),

@@ -2,7 +2,6 @@ package io.jarnetes.apiserver.server.registry.generic;
 
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.ApiStatus;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.apiserver.server.registry.DeleteOptions;
@@ -50,12 +49,8 @@ final class Conditions {
     static void checkCreate(ObjectNode object) {
         String version = Meta.resourceVersion(object);
         if (version.chars().allMatch(Character::isDigit) && !version.matches("0*")) {
-            throw new ApiException(
-                    new ApiStatus(
-                            500,
-                            "",
-                            "resourceVersion should not be set on objects to be created",
-                            null));
+            throw ApiException.unclassified(
+                    "resourceVersion should not be set on objects to be created");
         }
         Meta.of(object).remove("resourceVersion");
     }
@@ -77,7 +72,7 @@ final class Conditions {
         } else if (!version.equals(current)) {
             if (!version.chars().allMatch(Character::isDigit)) {
                 String why = "strconv.ParseUint: parsing " + Quote.go(version) + ": invalid syntax";
-                throw new ApiException(new ApiStatus(500, "", why, null));
+                throw ApiException.unclassified(why);
             }
             throw ApiException.conflict(info.resource(), name, ApiException.OBJECT_MODIFIED);
         }

@@ -1,7 +1,6 @@
 package io.jarnetes.apiserver.server.registry.generic;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.ApiStatus;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.apiserver.server.registry.ListOptions;
@@ -27,7 +26,7 @@ final class ResourceVersions {
         try {
             return Long.parseUnsignedLong(text);
         } catch (NumberFormatException e) {
-            throw new ApiException(new ApiStatus(500, "", unreadable(text), null));
+            throw ApiException.unclassified(unreadable(text));
         }
     }
 

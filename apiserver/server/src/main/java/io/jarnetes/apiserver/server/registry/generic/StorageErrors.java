@@ -51,12 +51,12 @@ final class StorageErrors {
             case TIMEOUT ->
                     ApiException.timeout("request did not complete within the allotted timeout", 0);
             case UNAVAILABLE -> ApiException.internalError(message);
-            case REFUSED -> new ApiException(new ApiStatus(500, "", message, null));
+            case REFUSED -> ApiException.unclassified(message);
             // For an object that can't be decoded, upstream's error has no reason.
             case CORRUPT ->
                     message.startsWith("unable to transform")
                             ? ApiException.internalError(message)
-                            : new ApiException(new ApiStatus(500, "", message, null));
+                            : ApiException.unclassified(message);
         };
     }
 

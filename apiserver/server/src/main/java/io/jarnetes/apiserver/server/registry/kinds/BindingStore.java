@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.registry.kinds;
 
 import io.jarnetes.apiserver.schema.GroupResource;
+import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.ApiStatus;
-import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.RequestContext;
@@ -12,7 +12,6 @@ import io.jarnetes.apiserver.server.registry.generic.GenericStore;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
-import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -62,13 +61,7 @@ final class BindingStore implements Store {
         if (!errors.isEmpty()) {
             // Upstream passes on the bare list of errors, whose text becomes that of an internal
             // error.
-            String text =
-                    errors.all().stream()
-                            .map(FieldError::toString)
-                            .collect(Collectors.joining(", "));
-            throw new ApiException(
-                    new ApiStatus(
-                            500, "", errors.all().size() == 1 ? text : "[" + text + "]", null));
+            throw ApiException.unclassified(Aggregate.text(errors.all()));
         }
     }
 

@@ -2,7 +2,6 @@ package io.jarnetes.apiserver.server.registry.kinds;
 
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.ApiStatus;
 import io.jarnetes.apiserver.server.errors.StatusCause;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.ListOptions;
@@ -60,13 +59,9 @@ final class DisruptionBudgets {
             }
         }
         if (found.size() > 1) {
-            throw new ApiException(
-                    new ApiStatus(
-                            500,
-                            "",
-                            "This pod has more than one PodDisruptionBudget, which the eviction"
-                                    + " subresource does not support.",
-                            null));
+            throw ApiException.unclassified(
+                    "This pod has more than one PodDisruptionBudget, which the eviction"
+                            + " subresource does not support.");
         }
         return found.stream().findFirst();
     }

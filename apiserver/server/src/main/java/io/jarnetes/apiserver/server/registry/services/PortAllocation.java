@@ -1,7 +1,6 @@
 package io.jarnetes.apiserver.server.registry.services;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.ApiStatus;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -88,12 +87,8 @@ final class PortAllocation {
             }
             String protocol = port.path("protocol").asString("TCP");
             if (!used.add(protocol + asked)) {
-                throw new ApiException(
-                        new ApiStatus(
-                                500,
-                                "",
-                                "duplicate nodePort: {" + protocol + " " + asked + "}",
-                                null));
+                throw ApiException.unclassified(
+                        "duplicate nodePort: {" + protocol + " " + asked + "}");
             }
         }
         healthPort(spec, had);

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.storage.encryption;
 
+import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.storage.encryption.EncryptionRules.GroupResource;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -73,10 +74,7 @@ public final class EncryptionConfig {
         List<String> errors = EncryptionRules.check(entries);
         if (!errors.isEmpty()) {
             throw new IllegalArgumentException(
-                    "error while parsing file: "
-                            + (errors.size() == 1
-                                    ? errors.getFirst()
-                                    : "[" + String.join(", ", errors) + "]"));
+                    "error while parsing file: " + Aggregate.text(errors));
         }
         return entries;
     }
