@@ -45,14 +45,17 @@ interface AdmissionModule {
             Listers listers,
             QuotaLedger quotas,
             Authorizer authorizer,
-            RandomGenerator random) {
+            RandomGenerator random,
+            AccessFiles files) {
         return BuiltInPlugins.all(
                 listers,
                 quotas,
                 authorizer,
                 random,
                 config.admission().notReadySeconds(),
-                config.admission().unreachableSeconds());
+                config.admission().unreachableSeconds(),
+                files.admission().podSecurity(),
+                files.admission().limited());
     }
 
     @Provides

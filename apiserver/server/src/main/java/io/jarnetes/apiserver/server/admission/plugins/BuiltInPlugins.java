@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.admission.QuotaLedger;
 import io.jarnetes.apiserver.server.admission.podsecurity.PodSecurity;
+import io.jarnetes.apiserver.server.admission.podsecurity.PodSecurityConfig;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -25,14 +26,16 @@ public final class BuiltInPlugins {
             Authorizer authorizer,
             RandomGenerator random,
             long notReadySeconds,
-            long unreachableSeconds) {
+            long unreachableSeconds,
+            PodSecurityConfig podSecurity,
+            LimitedResources limited) {
         return Set.of(
                 new NamespaceLifecycle(listers),
                 new LimitRanger(listers),
                 new ServiceAccountPlugin(listers, random),
                 new NodeRestriction(listers),
                 new TaintNodesByCondition(),
-                new PodSecurity(listers),
+                new PodSecurity(listers, podSecurity),
                 new PriorityPlugin(listers),
                 new DefaultTolerationSeconds(notReadySeconds, unreachableSeconds),
                 DefaultClasses.storage(listers),
@@ -45,6 +48,6 @@ public final class BuiltInPlugins {
                 DefaultClasses.ingress(listers),
                 new PodTopologyLabels(listers),
                 new PodResizeValidator(listers),
-                new ResourceQuotaPlugin(listers, quotas));
+                new ResourceQuotaPlugin(listers, quotas, limited));
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import tools.jackson.databind.JsonNode;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -82,20 +82,32 @@ class QuotaUsage {
         return new TreeMap<>(Map.of("count/" + resource, ONE, resource, ONE));
     }
 
+    /**
+     * How much more an object uses than before; what hasn't grown is left out.
+     *
+     * @param old null for a new object
+     */
+    final Map<String, Quantity> growth(ObjectNode object, @Nullable ObjectNode old) {
+        Map<String, Quantity> more = new TreeMap<>(of(object));
+        if (old != null) {
+            of(old).forEach((name, before) ->
+                    more.computeIfPresent(name, (same, now) -> now.minus(before)));
+        }
+        more.values().removeIf(each -> each.value().signum() <= 0);
+        return more;
+    }
+
+    /** The limits of a quota that are in force. */
+    static Map<String, Quantity> hard(ObjectNode quota) {
+        return PodResources.quantities(quota, "status", "hard");
+    }
+
     final boolean inScopes(ObjectNode quota, ObjectNode object) {
-        for (String scope : Trees.texts(quota, "spec", "scopes")) {
-            if (!inScope(scope, "Exists", List.of(), object)) {
-                return false;
-            }
-        }
-        for (JsonNode each : Trees.items(quota, "spec", "scopeSelector", "matchExpressions")) {
-            String operator = Trees.text(each, "operator");
-            if (!inScope(
-                    Trees.text(each, "scopeName"), operator, Trees.texts(each, "values"), object)) {
-                return false;
-            }
-        }
-        return true;
+        return QuotaScope.all(quota).stream().allMatch(scope -> inScope(scope, object));
+    }
+
+    final boolean inScope(QuotaScope scope, ObjectNode object) {
+        return inScope(scope.name(), scope.operator(), scope.values(), object);
     }
 
     /** Objects without scopes never match a quota that has one. */

@@ -1,5 +1,7 @@
 package io.jarnetes.apiserver.server.admission.plugins;
 
+import static io.jarnetes.apiserver.server.admission.plugins.QuotaUsage.hard;
+
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Listers;
@@ -11,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
@@ -25,8 +26,10 @@ final class ResourceQuotaPlugin implements AdmissionPlugin {
 
     private final Listers listers;
     private final QuotaLedger ledger;
+    private final LimitedResources limited;
 
-    ResourceQuotaPlugin(Listers listers, QuotaLedger ledger) {
+    ResourceQuotaPlugin(Listers listers, QuotaLedger ledger, LimitedResources limited) {
+        this.limited = limited;
         this.listers = listers;
         this.ledger = ledger;
     }
@@ -51,9 +54,11 @@ final class ResourceQuotaPlugin implements AdmissionPlugin {
         if (!usage.handles(attributes)) {
             return;
         }
+        List<ObjectNode> quotas = listers.list("", "resourcequotas", attributes.namespace());
+        limited.check(attributes, usage, quotas, object);
         List<String> charged = new ArrayList<>();
         try {
-            for (ObjectNode quota : listers.list("", "resourcequotas", attributes.namespace())) {
+            for (ObjectNode quota : quotas) {
                 if (matches(usage, quota, object)) {
                     charge(attributes, usage, quota, object);
                     charged.add(Trees.name(quota));
@@ -67,10 +72,6 @@ final class ResourceQuotaPlugin implements AdmissionPlugin {
 
     private static boolean matches(QuotaUsage usage, ObjectNode quota, ObjectNode object) {
         return !usage.counted(hard(quota).keySet()).isEmpty() && usage.inScopes(quota, object);
-    }
-
-    private static Map<String, Quantity> hard(ObjectNode quota) {
-        return PodResources.quantities(quota, "status", "hard");
     }
 
     private static Map<String, Quantity> used(ObjectNode quota) {
@@ -106,15 +107,10 @@ final class ResourceQuotaPlugin implements AdmissionPlugin {
     /** How much more the object uses than before, of the resources that the quota limits. */
     private static Map<String, Quantity> delta(
             AdmissionAttributes attributes, QuotaUsage usage, ObjectNode quota, ObjectNode object) {
-        Map<String, Quantity> more = new TreeMap<>(usage.of(object));
         ObjectNode old = attributes.oldObject();
-        if (old != null && matches(usage, quota, old)) {
-            usage.of(old)
-                    .forEach((name, before) ->
-                            more.computeIfPresent(name, (same, now) -> now.minus(before)));
-        }
+        Map<String, Quantity> more =
+                usage.growth(object, old != null && matches(usage, quota, old) ? old : null);
         more.keySet().retainAll(hard(quota).keySet());
-        more.values().removeIf(each -> each.value().signum() <= 0);
         return more;
     }
 

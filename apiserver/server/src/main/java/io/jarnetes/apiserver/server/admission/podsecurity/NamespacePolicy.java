@@ -2,10 +2,11 @@ package io.jarnetes.apiserver.server.admission.podsecurity;
 
 import io.jarnetes.apiserver.server.admission.podsecurity.Standard.Level;
 import io.jarnetes.apiserver.server.errors.FieldError;
-import java.util.ArrayList;
+import io.jarnetes.apiserver.server.errors.FieldErrors;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * What the labels of a namespace say about its pods.
@@ -24,11 +25,18 @@ record NamespacePolicy(Standard enforce, Standard audit, Standard warn, List<Fie
         errors = List.copyOf(errors);
     }
 
-    static NamespacePolicy of(Map<String, String> labels) {
-        List<FieldError> errors = new ArrayList<>();
-        Standard enforce = standard(labels, "enforce", Level.RESTRICTED, errors);
-        Standard audit = standard(labels, "audit", Level.PRIVILEGED, errors);
-        Standard warn = standard(labels, "warn", Level.PRIVILEGED, errors);
+    /**
+     * @param defaults for what the labels don't say
+     */
+    static NamespacePolicy of(Map<String, String> labels, NamespacePolicy defaults) {
+        FieldErrors errors = new FieldErrors();
+        UnaryOperator<String> field = label -> "metadata.labels[" + label + "]";
+        Standard enforce =
+                defaults.enforce.with(labels, PREFIX + "enforce", Level.RESTRICTED, field, errors);
+        Standard audit =
+                defaults.audit.with(labels, PREFIX + "audit", Level.PRIVILEGED, field, errors);
+        Standard warn =
+                defaults.warn.with(labels, PREFIX + "warn", Level.PRIVILEGED, field, errors);
         boolean enforced = Level.of(labels.getOrDefault(PREFIX + "enforce", "")) != null;
         if (enforced
                 && !labels.containsKey(PREFIX + "warn")
@@ -37,32 +45,26 @@ record NamespacePolicy(Standard enforce, Standard audit, Standard warn, List<Fie
             boolean versioned = labels.containsKey(PREFIX + "warn-version");
             warn = new Standard(enforce.level(), versioned ? warn.minor() : enforce.minor());
         }
-        return new NamespacePolicy(enforce, audit, warn, errors);
+        return new NamespacePolicy(enforce, audit, warn, errors.all());
     }
 
-    private static Standard standard(
-            Map<String, String> labels, String mode, Level otherwise, List<FieldError> errors) {
-        Level level = Level.PRIVILEGED;
-        String given = labels.get(PREFIX + mode);
-        if (given != null) {
-            Level known = Level.of(given);
-            level = known == null ? otherwise : known;
-            check(known, mode, given, "must be one of privileged, baseline, restricted", errors);
-        }
-        int minor = Standard.LATEST;
-        String version = labels.get(PREFIX + mode + "-version");
-        if (version != null) {
-            Integer known = Standard.version(version);
-            minor = known == null ? Standard.LATEST : known;
-            check(known, mode + "-version", version, "must be \"latest\" or \"v1.x\"", errors);
-        }
-        return new Standard(level, minor);
+    boolean isEquivalent(NamespacePolicy other) {
+        return enforce.isEquivalent(other.enforce)
+                && audit.isEquivalent(other.audit)
+                && warn.isEquivalent(other.warn);
     }
 
-    private static void check(
-            @Nullable Object known, String label, String given, String why, List<FieldError> into) {
-        if (known == null) {
-            into.add(FieldError.invalid("metadata.labels[" + PREFIX + label + "]", given, why));
-        }
+    /** The limits that these labels have set, such as {@code enforce=baseline:latest}. */
+    List<String> limits(Map<String, String> labels) {
+        return Stream.of(
+                        Map.entry("enforce", enforce),
+                        Map.entry("audit", audit),
+                        Map.entry("warn", warn))
+                .filter(mode -> mode.getValue().level() != Level.PRIVILEGED)
+                .filter(mode ->
+                        labels.containsKey(PREFIX + mode.getKey())
+                                || labels.containsKey(PREFIX + mode.getKey() + "-version"))
+                .map(mode -> mode.getKey() + "=" + mode.getValue())
+                .toList();
     }
 }

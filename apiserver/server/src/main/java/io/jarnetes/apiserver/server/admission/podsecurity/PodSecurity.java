@@ -47,8 +47,10 @@ public final class PodSecurity implements AdmissionPlugin {
                     "cronjobs.batch", "/spec/jobTemplate/spec/template");
 
     private final Listers listers;
+    private final PodSecurityConfig config;
 
-    public PodSecurity(Listers listers) {
+    public PodSecurity(Listers listers, PodSecurityConfig config) {
+        this.config = config;
         this.listers = listers;
     }
 
@@ -75,7 +77,7 @@ public final class PodSecurity implements AdmissionPlugin {
             pod(attributes, object);
         } else if (TEMPLATES.containsKey(resource) && attributes.subresource().isEmpty()) {
             JsonNode template = object.at(TEMPLATES.get(resource));
-            if (template.isObject()) {
+            if (template.isObject() && !exempt(attributes, template)) {
                 NamespacePolicy policy = policy(attributes.namespace());
                 audit(attributes, template, policy);
                 warn(attributes, template, policy);
@@ -84,10 +86,9 @@ public final class PodSecurity implements AdmissionPlugin {
     }
 
     private void namespace(AdmissionAttributes attributes, ObjectNode object) {
-        NamespacePolicy now = NamespacePolicy.of(Trees.map(object, "metadata", "labels"));
+        NamespacePolicy now = policy(object);
         ObjectNode old = attributes.oldObject();
-        NamespacePolicy before =
-                NamespacePolicy.of(old == null ? Map.of() : Trees.map(old, "metadata", "labels"));
+        NamespacePolicy before = old == null ? config.defaults() : policy(old);
         if (!now.errors().isEmpty() && !now.errors().equals(before.errors())) {
             throw ApiException.invalid("", "Namespace", attributes.name(), now.errors());
         }
@@ -95,14 +96,57 @@ public final class PodSecurity implements AdmissionPlugin {
         boolean stricter =
                 enforced.minor() != before.enforce().minor()
                         || enforced.level().compareTo(before.enforce().level()) > 0;
-        if (old != null && stricter && enforced.level() != Level.PRIVILEGED) {
-            String name = Trees.name(object);
-            List<ObjectNode> pods = listers.list("", "pods", name);
+        boolean tightened = old != null && stricter && enforced.level() != Level.PRIVILEGED;
+        String name = Trees.name(object);
+        if (config.exemptsNamespace(name)) {
+            if (old == null || tightened) {
+                warnOfIgnoredLabels(attributes, object, now);
+            }
+        } else if (tightened) {
+            List<ObjectNode> pods =
+                    listers.list("", "pods", name).stream()
+                            .filter(pod -> !config.exemptsRuntimeClassOf(pod))
+                            .toList();
             ExistingPods.warnings(name, pods, enforced).forEach(attributes.warnings());
         }
     }
 
+    private void warnOfIgnoredLabels(
+            AdmissionAttributes attributes, ObjectNode namespace, NamespacePolicy policy) {
+        boolean harmless =
+                policy.isEquivalent(config.defaults())
+                        || policy.isEquivalent(PodSecurityConfig.NONE.defaults());
+        if (!harmless) {
+            String limits =
+                    String.join(", ", policy.limits(Trees.map(namespace, "metadata", "labels")));
+            attributes
+                    .warnings()
+                    .accept(
+                            "namespace \"%s\" is exempt from Pod Security, and the policy (%s) will be ignored"
+                                    .formatted(Trees.name(namespace), limits));
+        }
+    }
+
+    /** Whether the configuration exempts a pod or a template; audit events say why. */
+    private boolean exempt(AdmissionAttributes attributes, JsonNode pod) {
+        String reason;
+        if (config.exemptsNamespace(attributes.namespace())) {
+            reason = "namespace";
+        } else if (config.exemptsUser(attributes.user().name())) {
+            reason = "user";
+        } else if (config.exemptsRuntimeClassOf(pod)) {
+            reason = "runtimeClass";
+        } else {
+            return false;
+        }
+        annotate(attributes, "exempt", reason);
+        return true;
+    }
+
     private void pod(AdmissionAttributes attributes, ObjectNode pod) {
+        if (exempt(attributes, pod)) {
+            return;
+        }
         NamespacePolicy policy = policy(attributes.namespace());
         ObjectNode old = attributes.oldObject();
         if (old != null && sameImages(pod, old)) {
@@ -163,7 +207,11 @@ public final class PodSecurity implements AdmissionPlugin {
                         .orElseThrow(() ->
                                 ApiException.internalError(
                                         "failed to lookup namespace \"" + namespace + "\""));
-        return NamespacePolicy.of(Trees.map(object, "metadata", "labels"));
+        return policy(object);
+    }
+
+    private NamespacePolicy policy(ObjectNode namespace) {
+        return NamespacePolicy.of(Trees.map(namespace, "metadata", "labels"), config.defaults());
     }
 
     /**

@@ -1,6 +1,9 @@
 package io.jarnetes.apiserver.server.admission.podsecurity;
 
+import io.jarnetes.apiserver.server.errors.FieldErrors;
 import java.util.Locale;
+import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 record Standard(Level level, int minor) {
 
     static final int LATEST = Integer.MAX_VALUE;
+
+    static final Standard LOOSEST = new Standard(Level.PRIVILEGED, LATEST);
 
     private static final Pattern VERSION = Pattern.compile("v1\\.([0-9]|[1-9][0-9]{1,8})");
 
@@ -36,6 +41,39 @@ record Standard(Level level, int minor) {
         public String toString() {
             return name().toLowerCase(Locale.ROOT);
         }
+    }
+
+    /**
+     * This standard with the level and the version that settings give it, if they do.
+     *
+     * @param key of the level; that of the version has {@code -version} appended
+     * @param otherwise replaces an invalid level; an invalid version counts as the latest
+     * @param field makes the path of a key, for errors
+     */
+    Standard with(
+            Map<String, String> settings,
+            String key,
+            Level otherwise,
+            UnaryOperator<String> field,
+            FieldErrors errors) {
+        String levelText = settings.get(key);
+        Level given = levelText == null ? level : Level.of(levelText);
+        if (given == null) {
+            errors.invalid(
+                    field.apply(key), levelText, "must be one of privileged, baseline, restricted");
+        }
+        String versionText = settings.get(key + "-version");
+        Integer version = versionText == null ? Integer.valueOf(minor) : version(versionText);
+        if (version == null) {
+            errors.invalid(
+                    field.apply(key + "-version"), versionText, "must be \"latest\" or \"v1.x\"");
+        }
+        return new Standard(given == null ? otherwise : given, version == null ? LATEST : version);
+    }
+
+    /** Whether both allow the same; the version doesn't matter where everything is allowed. */
+    boolean isEquivalent(Standard other) {
+        return level == other.level && (level == Level.PRIVILEGED || minor == other.minor);
     }
 
     /** Null for text that is neither {@code latest} nor {@code v1.x}. */

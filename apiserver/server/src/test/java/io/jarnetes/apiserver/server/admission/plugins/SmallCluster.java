@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionChain;
 import io.jarnetes.apiserver.server.admission.FakeListers;
 import io.jarnetes.apiserver.server.admission.Operation;
+import io.jarnetes.apiserver.server.admission.podsecurity.PodSecurityConfig;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.authorization.AlwaysAllow;
 import io.jarnetes.kubemodel.Trees;
@@ -32,7 +33,9 @@ final class SmallCluster {
                             new AlwaysAllow(),
                             new Random(1),
                             300,
-                            300));
+                            300,
+                            PodSecurityConfig.NONE,
+                            LimitedResources.NONE));
     final AdmissionChain chain = plugins.chain(List.of("NodeRestriction"), List.of());
 
     SmallCluster() {

@@ -1,0 +1,34 @@
+package io.jarnetes.apiserver.server.admission.plugins;
+
+import io.jarnetes.kubemodel.Trees;
+import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A condition on the objects that a quota counts: a ScopedResourceSelectorRequirement. */
+record QuotaScope(String name, String operator, List<String> values) {
+
+    static QuotaScope of(JsonNode requirement) {
+        return new QuotaScope(
+                Trees.text(requirement, "scopeName"),
+                Trees.text(requirement, "operator"),
+                Trees.texts(requirement, "values"));
+    }
+
+    /** Those of a quota, from its list of scopes and from its selector. */
+    static List<QuotaScope> all(ObjectNode quota) {
+        return Stream.concat(
+                        Trees.texts(quota, "spec", "scopes").stream()
+                                .map(name -> new QuotaScope(name, "Exists", List.of())),
+                        Trees.items(quota, "spec", "scopeSelector", "matchExpressions").stream()
+                                .map(QuotaScope::of))
+                .toList();
+    }
+
+    /** As Go prints the struct. */
+    @Override
+    public String toString() {
+        return "{" + name + " " + operator + " [" + String.join(" ", values) + "]}";
+    }
+}
