@@ -10,6 +10,7 @@ import io.jarnetes.apiserver.server.authentication.UserInfo;
  * @param resourceRequest whether it is about a resource; otherwise only {@code path} counts
  * @param path the URL's path
  * @param fieldSelector of a list, watch or deletecollection, as the client sent it
+ * @param labelSelector likewise
  */
 public record Attributes(
         UserInfo user,
@@ -22,7 +23,8 @@ public record Attributes(
         String name,
         boolean resourceRequest,
         String path,
-        String fieldSelector) {
+        String fieldSelector,
+        String labelSelector) {
 
     /** A request about a resource. */
     public static Attributes resource(
@@ -45,12 +47,13 @@ public record Attributes(
                 name,
                 true,
                 "",
+                "",
                 "");
     }
 
     /** A request for a path that isn't a resource, such as {@code /metrics}. */
     public static Attributes path(UserInfo user, String verb, String path) {
-        return new Attributes(user, verb, "", "", "", "", "", "", false, path, "");
+        return new Attributes(user, verb, "", "", "", "", "", "", false, path, "", "");
     }
 
     /** The same with another verb. */
@@ -66,7 +69,8 @@ public record Attributes(
                 name,
                 resourceRequest,
                 path,
-                fieldSelector);
+                fieldSelector,
+                labelSelector);
     }
 
     /** {@code get}, {@code list} or {@code watch}. */

@@ -54,6 +54,7 @@ final class CreationCheck {
                         info.name(),
                         true,
                         info.path(),
+                        "",
                         "");
         Decision decision = authorizer.authorize(asked);
         if (!decision.allowed()) {

@@ -356,7 +356,8 @@ public final class RequestFilters implements Application {
                 info.name(),
                 true,
                 info.path(),
-                query.getOrDefault("fieldSelector", List.of("")).getFirst());
+                query.getOrDefault("fieldSelector", List.of("")).getFirst(),
+                query.getOrDefault("labelSelector", List.of("")).getFirst());
     }
 
     private void authorize(Attributes asked, @Nullable AuditTrail trail) {

@@ -3,13 +3,20 @@ package io.jarnetes.apiserver.server.authorization.modes;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.authorization.Attributes;
 import io.jarnetes.apiserver.server.registry.selectors.FieldSelector;
+import io.jarnetes.apiserver.server.registry.selectors.LabelSelectorParser;
 import io.jarnetes.apiserver.server.registry.selectors.SelectorException;
+import io.jarnetes.kubemodel.Requirement;
 import io.jarnetes.kubemodel.Trees;
+import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The {@code spec} of a SubjectAccessReview that describes a request. */
 final class AccessReview {
+
+    /** Other verbs ignore selectors, so these must not help them to get permission. */
+    private static final Set<String> SELECTING = Set.of("list", "watch", "deletecollection");
 
     private AccessReview() {}
 
@@ -28,7 +35,10 @@ final class AccessReview {
             put(resource, "resource", asked.resource(), full);
             put(resource, "subresource", asked.subresource(), full);
             put(resource, "name", asked.name(), full);
-            fields(resource, asked.fieldSelector());
+            if (SELECTING.contains(asked.verb())) {
+                fields(resource, asked.fieldSelector());
+                labels(resource, asked.labelSelector());
+            }
         } else {
             ObjectNode path = spec.putObject("nonResourceAttributes");
             put(path, "path", asked.path(), full);
@@ -61,17 +71,49 @@ final class AccessReview {
         try {
             FieldSelector parsed = FieldSelector.parse(selector);
             for (FieldSelector.Term term : parsed.terms()) {
-                ObjectNode requirement =
-                        resource.withObjectProperty("fieldSelector")
-                                .withArrayProperty("requirements")
-                                .addObject()
-                                .put("key", term.field())
-                                .put("operator", term.negated() ? "NotIn" : "In");
-                requirement.putArray("values").add(term.value());
+                String operator = term.negated() ? "NotIn" : "In";
+                require(resource, "fieldSelector", term.field(), operator, List.of(term.value()));
             }
         } catch (SelectorException e) {
             // An invalid selector must not help to get permission, so it counts as none.
             return;
         }
+    }
+
+    private static void labels(ObjectNode resource, String selector) {
+        try {
+            for (Requirement each : LabelSelectorParser.parse(selector).requirements()) {
+                String operator =
+                        switch (each.operator()) {
+                            case IN, EQUALS -> "In";
+                            case NOT_IN, NOT_EQUALS -> "NotIn";
+                            case EXISTS -> "Exists";
+                            case DOES_NOT_EXIST -> "DoesNotExist";
+                            // A review can't say these; without them it asks for more, not less.
+                            case GREATER_THAN, LESS_THAN -> null;
+                        };
+                if (operator != null) {
+                    require(resource, "labelSelector", each.key(), operator, each.values());
+                }
+            }
+        } catch (SelectorException e) {
+            // It counts as none, like an invalid field selector.
+            return;
+        }
+    }
+
+    private static void require(
+            ObjectNode resource,
+            String selector,
+            String key,
+            String operator,
+            List<String> values) {
+        ObjectNode requirement =
+                resource.withObjectProperty(selector)
+                        .withArrayProperty("requirements")
+                        .addObject()
+                        .put("key", key)
+                        .put("operator", operator);
+        values.forEach(value -> requirement.withArrayProperty("values").add(value));
     }
 }

@@ -87,7 +87,8 @@ final class WebhookAuthorizer implements Authorizer, AutoCloseable {
                         asked.subresource(),
                         asked.name(),
                         asked.path(),
-                        asked.fieldSelector())
+                        asked.fieldSelector(),
+                        asked.labelSelector())
                 .stream()
                 .mapToInt(String::length)
                 .sum();

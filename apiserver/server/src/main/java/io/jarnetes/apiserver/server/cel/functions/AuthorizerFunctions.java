@@ -56,7 +56,8 @@ public final class AuthorizerFunctions {
             String subresource,
             String namespace,
             String name,
-            String fieldSelector)
+            String fieldSelector,
+            String labelSelector)
             implements Opaque {
         @Override
         public String typeName() {
@@ -88,7 +89,7 @@ public final class AuthorizerFunctions {
             String namespace,
             String name) {
         return new ResourceCheck(
-                new User(user, authorizer), group, resource, subresource, namespace, name, "");
+                new User(user, authorizer), group, resource, subresource, namespace, name, "", "");
     }
 
     static void addTo(Library library) {
@@ -201,10 +202,9 @@ public final class AuthorizerFunctions {
     }
 
     private static ResourceCheck resource(GroupCheck check, String resource) {
-        return new ResourceCheck(check.user(), check.group(), resource, "", "", "", "");
+        return new ResourceCheck(check.user(), check.group(), resource, "", "", "", "", "");
     }
 
-    /** Our authorizers don't look at label selectors. */
     private static ResourceCheck with(ResourceCheck check, String part, String value) {
         return new ResourceCheck(
                 check.user(),
@@ -213,7 +213,8 @@ public final class AuthorizerFunctions {
                 part.equals("subresource") ? value : check.subresource(),
                 part.equals("namespace") ? value : check.namespace(),
                 part.equals("name") ? value : check.name(),
-                part.equals("fieldSelector") ? value : check.fieldSelector());
+                part.equals("fieldSelector") ? value : check.fieldSelector(),
+                part.equals("labelSelector") ? value : check.labelSelector());
     }
 
     private static Answer ask(PathCheck check, String verb) {
@@ -238,6 +239,7 @@ public final class AuthorizerFunctions {
                                         check.name(),
                                         true,
                                         "",
-                                        check.fieldSelector())));
+                                        check.fieldSelector(),
+                                        check.labelSelector())));
     }
 }

@@ -59,6 +59,36 @@ class WebhookAuthorizerTest {
         return Attributes.resource(who, "get", "", "v1", "pods", "log", "default", name);
     }
 
+    private static Attributes selects(String verb) {
+        UserInfo who = new UserInfo("ann", List.of());
+        return new Attributes(
+                who,
+                verb,
+                "",
+                "",
+                "v1",
+                "pods",
+                "",
+                "",
+                true,
+                "",
+                "spec.nodeName=n",
+                "app!=web,!old,size>1");
+    }
+
+    @Test
+    void reviewsOfCollectionsHaveTheSelectors() throws IOException {
+        try (WebhookAuthorizer authorizer = authorizer("v1", "Deny", Duration.ZERO)) {
+            authorizer.authorize(selects("list"));
+            authorizer.authorize(selects("create"));
+        }
+        assertThat(hook.asked().get(0).body().replace('"', '\''))
+                .contains(
+                        "'fieldSelector':{'requirements':[{'key':'spec.nodeName','operator':'In','values':['n']}]}",
+                        "'labelSelector':{'requirements':[{'key':'app','operator':'NotIn','values':['web']},{'key':'old','operator':'DoesNotExist'}]}");
+        assertThat(hook.asked().get(1).body()).doesNotContain("Selector");
+    }
+
     @Test
     void sendsAReviewAndCachesTheDecision() throws IOException {
         try (WebhookAuthorizer authorizer = authorizer("v1", "Deny", Duration.ofMinutes(1))) {
