@@ -20,7 +20,11 @@ record CacheEvent(
     static CacheEvent put(StoredObject object, @Nullable StoredObject previous) {
         WatchEvent.Type type = previous == null ? WatchEvent.Type.ADDED : WatchEvent.Type.MODIFIED;
         return new CacheEvent(
-                object.revision(), object, previous, false, new WatchEvent.Change(type, object));
+                object.revision(),
+                object,
+                previous,
+                false,
+                new WatchEvent.Change(type, object, previous));
     }
 
     static CacheEvent deleted(StoredObject previous, long revision) {

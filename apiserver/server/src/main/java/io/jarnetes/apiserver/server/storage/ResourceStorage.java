@@ -78,6 +78,11 @@ public final class ResourceStorage {
         return new ResourceStorage(this, new VersionView(shown, stored, converter, codec::json));
     }
 
+    /** Whether objects may have to be converted before callers see them. */
+    public boolean converts() {
+        return view != null;
+    }
+
     private @Nullable StoredObject show(@Nullable StoredObject object) {
         return object == null || view == null ? object : view.show(object);
     }
@@ -127,8 +132,9 @@ public final class ResourceStorage {
 
     /** See {@link Lister#list}. */
     public Listing list(Selection selection, Lister.Query query) {
-        Listing listing = lister.list(selection, query);
-        return view == null ? listing : view.show(listing);
+        return view == null
+                ? lister.list(selection, query)
+                : view.show(lister.list(selection.convertingBy(view::show), query));
     }
 
     /** See {@link Lister#watch}. */
@@ -138,7 +144,7 @@ public final class ResourceStorage {
             boolean bookmarks,
             @Nullable Boolean initialEvents) {
         WatchStream stream = lister.watch(selection, revision, bookmarks, initialEvents);
-        return view == null ? stream : view.show(stream);
+        return view == null ? stream : view.show(stream, selection.converted());
     }
 
     /** The object as etcd has it now; null if there is none. */

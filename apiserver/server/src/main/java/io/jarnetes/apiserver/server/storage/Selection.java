@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.storage;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdKv;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,12 +13,15 @@ import org.jspecify.annotations.Nullable;
  * @param filter by label and field selectors; null for all
  * @param field a field for which the filter requires a certain value, used to find the watches that
  *     an event concerns; null for none
+ * @param converted a filter that must see objects in the version that the client asked for; null
+ *     for none. A conversion may call a webhook, so this never runs while the cache is locked
  */
 public record Selection(
         String keyPrefix,
         boolean exactKey,
         @Nullable Predicate<StoredObject> filter,
-        @Nullable Field field) {
+        @Nullable Field field,
+        @Nullable Predicate<StoredObject> converted) {
 
     /**
      * A field and its value.
@@ -27,6 +31,14 @@ public record Selection(
      */
     public record Field(Function<StoredObject, String> of, String value) {}
 
+    public Selection(
+            String keyPrefix,
+            boolean exactKey,
+            @Nullable Predicate<StoredObject> filter,
+            @Nullable Field field) {
+        this(keyPrefix, exactKey, filter, field, null);
+    }
+
     public Selection(String keyPrefix, boolean exactKey, @Nullable Predicate<StoredObject> filter) {
         this(keyPrefix, exactKey, filter, null);
     }
@@ -34,6 +46,24 @@ public record Selection(
     /** All objects below a prefix. */
     public static Selection all(String keyPrefix) {
         return new Selection(keyPrefix, false, null);
+    }
+
+    /** The same with a filter for converted objects. */
+    public Selection afterConversion(Predicate<StoredObject> test) {
+        return new Selection(keyPrefix, exactKey, filter, field, test);
+    }
+
+    /** The same with both filters in one, for lists, which read a snapshot of the cache. */
+    Selection convertingBy(UnaryOperator<StoredObject> conversion) {
+        Predicate<StoredObject> late = converted;
+        if (late == null) {
+            return this;
+        }
+        return new Selection(
+                keyPrefix,
+                exactKey,
+                object -> matches(object) && late.test(conversion.apply(object)),
+                field);
     }
 
     boolean all() {

@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -96,11 +98,24 @@ final class VersionView {
                 listing.remainingItemCount());
     }
 
-    WatchStream show(WatchStream stream) {
+    /**
+     * @param filter of converted objects; null for none
+     */
+    WatchStream show(WatchStream stream, @Nullable Predicate<StoredObject> filter) {
         return new WatchStream() {
             @Override
             public List<WatchEvent> next(Duration wait) throws InterruptedException {
-                return stream.next(wait).stream().map(VersionView.this::show).toList();
+                List<WatchEvent> events = new ArrayList<>();
+                for (WatchEvent event : stream.next(wait)) {
+                    WatchEvent seen =
+                            event instanceof WatchEvent.Change change
+                                    ? show(change, filter)
+                                    : event;
+                    if (seen != null) {
+                        events.add(seen);
+                    }
+                }
+                return events;
             }
 
             @Override
@@ -120,10 +135,19 @@ final class VersionView {
         };
     }
 
-    private WatchEvent show(WatchEvent event) {
-        return event instanceof WatchEvent.Change change
-                ? new WatchEvent.Change(change.type(), show(change.object()))
-                : event;
+    /** A change as a watch with this filter sees it; null if it doesn't. */
+    private WatchEvent.@Nullable Change show(
+            WatchEvent.Change change, @Nullable Predicate<StoredObject> filter) {
+        StoredObject now = show(change.object());
+        if (filter == null) {
+            return new WatchEvent.Change(change.type(), now);
+        }
+        StoredObject previous = change.previous();
+        if (previous == null) {
+            return filter.test(now) ? new WatchEvent.Change(change.type(), now) : null;
+        }
+        StoredObject before = show(previous);
+        return CacheEvent.put(now, before).seenBy(new Selection("", false, filter));
     }
 
     /** The object in the stored version; the given one isn't changed. */

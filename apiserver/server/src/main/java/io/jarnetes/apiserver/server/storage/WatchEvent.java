@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.storage;
 
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import org.jspecify.annotations.Nullable;
 
 /** An event of a watch. */
 public sealed interface WatchEvent {
@@ -15,8 +16,14 @@ public sealed interface WatchEvent {
     /**
      * @param object the state after the change; for DELETED the last one, with the deletion's
      *     revision
+     * @param previous the state before the change, for MODIFIED; otherwise null
      */
-    record Change(Type type, StoredObject object) implements WatchEvent {}
+    record Change(Type type, StoredObject object, @Nullable StoredObject previous)
+            implements WatchEvent {
+        public Change(Type type, StoredObject object) {
+            this(type, object, null);
+        }
+    }
 
     /**
      * All events up to this revision have been delivered.

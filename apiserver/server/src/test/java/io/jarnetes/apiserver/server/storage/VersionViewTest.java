@@ -90,7 +90,7 @@ class VersionViewTest {
                     @Override
                     public void close() {}
                 };
-        List<WatchEvent> events = view.show(raw).next(Duration.ZERO);
+        List<WatchEvent> events = view.show(raw, null).next(Duration.ZERO);
         assertThat(versions(List.of(((WatchEvent.Change) events.getFirst()).object())))
                 .isEqualTo("ag/v2");
         assertThat(events.get(1)).isEqualTo(new WatchEvent.Bookmark(7, false));

@@ -37,15 +37,23 @@ final class Selectors {
             if (info.namespaced() && namespace.isEmpty() && inNamespace != null) {
                 space = inNamespace;
             }
-            if (name != null && !name.isEmpty() && (!info.namespaced() || !space.isEmpty())) {
-                FieldSelector rest = fields.without("metadata.name");
-                return new Selection(storage.key(space, name), true, filter(info, labels, rest));
+            boolean one =
+                    name != null && !name.isEmpty() && (!info.namespaced() || !space.isEmpty());
+            String key = one && name != null ? storage.key(space, name) : storage.prefix(space);
+            FieldSelector rest = one ? fields.without("metadata.name") : fields;
+            // Each version of a custom resource has its own fields.
+            if (storage.converts()
+                    && !rest.without("metadata.name")
+                            .without("metadata.namespace")
+                            .isEverything()) {
+                return new Selection(key, one, filter(info, labels, FieldSelector.EVERYTHING))
+                        .afterConversion(fieldFilter(info, rest));
             }
             return new Selection(
-                    storage.prefix(space),
-                    false,
-                    filter(info, labels, fields),
-                    node(info, fields.exactly(NODE)));
+                    key,
+                    one,
+                    filter(info, labels, rest),
+                    one ? null : node(info, rest.exactly(NODE)));
         } catch (SelectorException e) {
             throw ApiException.badRequest(String.valueOf(e.getMessage()));
         }
@@ -68,9 +76,13 @@ final class Selectors {
         if (labels.isEverything() && fields.isEverything()) {
             return null;
         }
-        Function<ObjectNode, Map<String, String>> extract = info.fieldLabels()::values;
+        Predicate<StoredObject> byFields = fieldFilter(info, fields);
         return object ->
-                (labels.isEverything() || labels.matches(object.labels()))
-                        && (fields.isEverything() || fields.matches(object.fields(extract)));
+                (labels.isEverything() || labels.matches(object.labels())) && byFields.test(object);
+    }
+
+    private static Predicate<StoredObject> fieldFilter(ResourceInfo info, FieldSelector fields) {
+        Function<ObjectNode, Map<String, String>> extract = info.fieldLabels()::values;
+        return object -> fields.isEverything() || fields.matches(object.fields(extract));
     }
 }
