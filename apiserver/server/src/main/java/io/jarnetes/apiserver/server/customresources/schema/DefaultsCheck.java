@@ -1,9 +1,14 @@
 package io.jarnetes.apiserver.server.customresources.schema;
 
+import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.kubemodel.Trees;
 import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Checks whether a schema accepts its own default values: otherwise each object that gets them
@@ -33,7 +38,7 @@ public final class DefaultsCheck {
             }
         }
         if (errors.isEmpty()) {
-            check.visit(resource, at, true, false);
+            check.visit(resource, at, true, null);
         }
     }
 
@@ -49,26 +54,53 @@ public final class DefaultsCheck {
     /**
      * Checks a node and those below. Values of a map aren't visited, because they can't have
      * defaults.
+     *
+     * @param inMetadata puts a value of this node into an object, if the node belongs to that
+     *     object's type or metadata; otherwise null
      */
-    private void visit(StructuralSchema schema, String at, boolean whole, boolean inMetadata) {
+    private void visit(
+            StructuralSchema schema,
+            String at,
+            boolean whole,
+            @Nullable Function<JsonNode, ObjectNode> inMetadata) {
         boolean object = whole || schema.embedded();
+        Function<JsonNode, ObjectNode> around = object ? null : inMetadata;
         if (schema.defaultValue() != null) {
-            value(schema.defaultValue(), schema, at + ".default", inMetadata && !object);
+            value(schema.defaultValue(), schema, at + ".default", around);
         }
         if (schema.items() != null) {
-            visit(schema.items(), at + ".items", false, inMetadata && !object);
+            visit(
+                    schema.items(),
+                    at + ".items",
+                    false,
+                    around == null
+                            ? null
+                            : item -> around.apply(Trees.object().arrayNode().add(item)));
         }
         schema.properties()
-                .forEach((name, field) ->
-                        visit(
-                                field,
-                                at + ".properties[" + name + "]",
-                                false,
-                                object ? TYPE_AND_METADATA.contains(name) : inMetadata));
+                .forEach((name, field) -> {
+                    Function<JsonNode, ObjectNode> parent =
+                            value -> Trees.object().set(name, value);
+                    Function<JsonNode, ObjectNode> below =
+                            around == null ? null : parent.andThen(around);
+                    boolean own = object && TYPE_AND_METADATA.contains(name);
+                    visit(field, at + ".properties[" + name + "]", false, own ? parent : below);
+                });
     }
 
-    private void value(JsonNode value, StructuralSchema schema, String at, boolean inMetadata) {
-        if (!inMetadata && !Pruning.keepsAll(value, schema)) {
+    private void value(
+            JsonNode value,
+            StructuralSchema schema,
+            String at,
+            @Nullable Function<JsonNode, ObjectNode> inMetadata) {
+        if (inMetadata != null) {
+            List<FieldError> invalid = EmbeddedObject.errors(inMetadata.apply(value));
+            if (!invalid.isEmpty()) {
+                errors.invalid(
+                        at, value, "must result in valid metadata: " + Aggregate.text(invalid));
+                return;
+            }
+        } else if (!Pruning.keepsAll(value, schema)) {
             errors.invalid(at, value, "must not have unknown fields");
         }
         FieldErrors found = new FieldErrors();

@@ -16,14 +16,19 @@ public final class Pruning {
 
     private final List<String> unknown = new ArrayList<>();
 
-    private Pruning() {}
+    /** Whether the metadata of embedded objects is pruned, too. */
+    private final boolean metadata;
+
+    private Pruning(boolean metadata) {
+        this.metadata = metadata;
+    }
 
     /**
      * Prunes a whole object in place and returns the paths of the removed fields, such as {@code
      * spec.a[0].b}.
      */
     public static List<String> prune(ObjectNode object, StructuralSchema schema) {
-        Pruning pruning = new Pruning();
+        Pruning pruning = new Pruning(true);
         pruning.object(object, schema, "", true);
         pruning.unknown.sort(null);
         return pruning.unknown;
@@ -31,14 +36,20 @@ public final class Pruning {
 
     /** Whether pruning would leave a value unchanged. */
     static boolean keepsAll(JsonNode value, StructuralSchema schema) {
-        Pruning pruning = new Pruning();
+        Pruning pruning = new Pruning(false);
         pruning.value(value.deepCopy(), schema, "");
         return pruning.unknown.isEmpty();
     }
 
     private void value(JsonNode value, @Nullable StructuralSchema schema, String path) {
         if (value instanceof ObjectNode object) {
-            object(object, schema, path, schema != null && schema.embedded());
+            boolean embedded = schema != null && schema.embedded();
+            object(object, schema, path, embedded);
+            if (embedded && metadata && object.get("metadata") instanceof ObjectNode own) {
+                List<String> gone = new ArrayList<>(own.propertyNames());
+                gone.removeIf(EmbeddedObject.METADATA_FIELDS::contains);
+                remove(own, gone, path + ".metadata");
+            }
         } else if (value instanceof ArrayNode list) {
             int index = 0;
             for (JsonNode item : list) {
@@ -68,6 +79,10 @@ public final class Pruning {
                 gone.add(name);
             }
         }
+        remove(object, gone, path);
+    }
+
+    private void remove(ObjectNode object, List<String> gone, String path) {
         for (String name : gone) {
             unknown.add(path.isEmpty() ? name : path + "." + name);
             object.remove(name);

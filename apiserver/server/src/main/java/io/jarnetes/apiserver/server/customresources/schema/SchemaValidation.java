@@ -200,6 +200,10 @@ public final class SchemaValidation {
         Set<String> required = new LinkedHashSet<>(rules.required());
         if (schema.embedded()) {
             required.addAll(List.of("apiVersion", "kind"));
+            for (FieldError each : EmbeddedObject.errors(object)) {
+                String at = child(path, each.field());
+                errors.add(new FieldError(each.type(), at, each.value(), each.detail()));
+            }
         }
         for (String name : required) {
             if (!object.has(name)) {
