@@ -13,8 +13,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Records in a policy's status that its generation was observed. The apiserver compiled the
- * expressions when the policy was written. Unlike upstream, we don't check their types against the
- * matched resources.
+ * expressions when the policy was written. Our API server also checks their types when this write
+ * arrives, and adds the warnings to it.
  */
 public final class PolicyStatus {
 

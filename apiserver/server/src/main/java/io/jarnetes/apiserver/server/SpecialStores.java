@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server;
 
 import io.jarnetes.apiserver.schema.GroupResource;
+import io.jarnetes.apiserver.server.admission.policies.TypeChecker;
 import io.jarnetes.apiserver.server.authentication.BearerAuthenticator;
 import io.jarnetes.apiserver.server.authentication.serviceaccounts.JwtIssuer;
 import io.jarnetes.apiserver.server.authentication.serviceaccounts.TokenRequestStore;
@@ -36,6 +37,7 @@ final class SpecialStores {
     private final BearerAuthenticator tokens;
     private final Authorizer authorizer;
     private final Provider<EscalationCheck> escalation;
+    private final TypeChecker typeChecker;
 
     @Inject
     SpecialStores(
@@ -46,7 +48,9 @@ final class SpecialStores {
             EtcdProbe etcd,
             BearerAuthenticator tokens,
             Authorizer authorizer,
-            Provider<EscalationCheck> escalation) {
+            Provider<EscalationCheck> escalation,
+            TypeChecker typeChecker) {
+        this.typeChecker = typeChecker;
         this.config = config;
         this.files = files;
         this.registry = registry;
@@ -73,6 +77,12 @@ final class SpecialStores {
                 config.tokens().audiences(),
                 environment.clock(),
                 store -> noted(store, ""));
+        GroupResource policies =
+                new GroupResource("admissionregistration.k8s.io", "validatingadmissionpolicies");
+        registry.find(policies, "status")
+                .ifPresent(status ->
+                        registry.register(
+                                policies, "status", new PolicyStatusStore(status, typeChecker)));
         KeyPair signing = files.signing();
         if (signing != null) {
             registry.register(

@@ -47,7 +47,17 @@ public final class PolicyLanguage {
 
     /** Compiles the variables of a policy's spec. */
     public static PolicyLanguage of(JsonNode spec) {
-        boolean params = Trees.find(spec, "paramKind") != null;
+        return of(spec, DeclaredType.DYN, DeclaredType.DYN);
+    }
+
+    /** The same for objects and parameters of known types. */
+    static PolicyLanguage of(JsonNode spec, DeclaredType object, DeclaredType parameters) {
+        Map<String, DeclaredType> given = new HashMap<>();
+        given.put(RequestTypes.OBJECT, object);
+        given.put(RequestTypes.OLD_OBJECT, object);
+        if (Trees.find(spec, "paramKind") != null) {
+            given.put(RequestTypes.PARAMS, parameters);
+        }
         Map<String, RequestExpression> compiled = new LinkedHashMap<>();
         Map<String, DeclaredType> types = new LinkedHashMap<>();
         List<String> errors = new ArrayList<>();
@@ -55,7 +65,7 @@ public final class PolicyLanguage {
             String name = Trees.text(variable, "name");
             RequestExpression expression =
                     RequestExpression.compile(
-                            over(params, true, types),
+                            over(given, true, types),
                             Trees.text(variable, "expression"),
                             List.of());
             compiled.put(name, expression);
@@ -66,15 +76,18 @@ public final class PolicyLanguage {
         }
         Map<String, DeclaredType> known = compiled.isEmpty() ? null : types;
         return new PolicyLanguage(
-                over(params, true, known),
-                over(params, false, known),
+                over(given, true, known),
+                over(given, false, known),
                 Map.copyOf(compiled),
                 List.copyOf(errors));
     }
 
     private static Expressions over(
-            boolean params, boolean authorizer, @Nullable Map<String, DeclaredType> variables) {
-        Map<String, DeclaredType> types = RequestTypes.of(params, authorizer);
+            Map<String, DeclaredType> given,
+            boolean authorizer,
+            @Nullable Map<String, DeclaredType> variables) {
+        Map<String, DeclaredType> types = RequestTypes.of(false, authorizer);
+        types.putAll(given);
         if (variables != null) {
             types.put(RequestTypes.VARIABLES, DeclaredType.object(TYPE, variables));
         }
