@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -45,6 +47,10 @@ public final class FakeStore {
     private long revision = 1;
     private long compacted;
     private long uids;
+
+    // Not Object.wait: before JDK 25.0.4, a virtual thread can stay blocked for good after a timed
+    // wait (JDK-8373120), and so can every thread that needs the monitor.
+    private volatile CountDownLatch nextWrite = new CountDownLatch(1);
 
     public FakeStore(Clock clock, long seed) {
         this.clock = clock;
@@ -98,8 +104,17 @@ public final class FakeStore {
     }
 
     /** The writes of a resource after a revision; waits up to {@code limit} for the first one. */
-    synchronized List<Change> after(Resource resource, String namespace, long from, Duration limit)
+    List<Change> after(Resource resource, String namespace, long from, Duration limit)
             throws InterruptedException {
+        CountDownLatch written = nextWrite;
+        List<Change> found = matching(resource, namespace, from);
+        if (found.isEmpty() && written.await(limit.toNanos(), TimeUnit.NANOSECONDS)) {
+            found = matching(resource, namespace, from);
+        }
+        return found;
+    }
+
+    private synchronized List<Change> matching(Resource resource, String namespace, long from) {
         if (from < compacted) {
             throw ApiException.of(
                     410,
@@ -111,15 +126,6 @@ public final class FakeStore {
                             "message",
                             "too old resource version: " + from));
         }
-        List<Change> found = matching(resource, namespace, from);
-        if (found.isEmpty()) {
-            wait(Math.max(1, limit.toMillis()));
-            found = matching(resource, namespace, from);
-        }
-        return found;
-    }
-
-    private List<Change> matching(Resource resource, String namespace, long from) {
         List<Change> found = new ArrayList<>();
         for (int i = changes.size() - 1; i >= 0 && changes.get(i).revision() > from; i--) {
             Change change = changes.get(i);
@@ -425,6 +431,8 @@ public final class FakeStore {
                 failures.add(e);
             }
         }
-        notifyAll();
+        CountDownLatch written = nextWrite;
+        nextWrite = new CountDownLatch(1);
+        written.countDown();
     }
 }

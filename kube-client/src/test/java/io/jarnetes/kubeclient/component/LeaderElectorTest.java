@@ -11,6 +11,7 @@ import io.jarnetes.kubeclient.FakeApiServer;
 import io.jarnetes.kubeclient.FakeStore;
 import io.jarnetes.kubeclient.ManualClock;
 import io.jarnetes.kubeclient.Resource;
+import io.jarnetes.kubeclient.StoppedException;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,6 +59,8 @@ class LeaderElectorTest {
                         elector.acquire();
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
+                    } catch (StoppedException e) {
+                        // The test interrupted the thread in the middle of a request.
                     }
                 });
     }
