@@ -205,6 +205,7 @@ public final class Scheduler implements AutoCloseable {
             running.interrupt();
         }
         events.close();
+        elections.close();
         informers.close();
         if (serving != null) {
             serving.close();
