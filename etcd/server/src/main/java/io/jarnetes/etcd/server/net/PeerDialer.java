@@ -18,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +41,7 @@ public final class PeerDialer {
         this.tls = tls;
     }
 
-    /** An event loop for timers. */
+    /** An event loop for timers and connections. */
     public EventLoop nextLoop() {
         return loops.group().next();
     }
@@ -107,9 +108,14 @@ public final class PeerDialer {
         if (isTls(url) && context == null) {
             throw new IllegalArgumentException("no TLS is configured for " + url);
         }
+        EventLoop loop = nextLoop();
+        if (loop.isShuttingDown()) {
+            // Netty would refuse the connection as well, but log a warning about it.
+            throw new RejectedExecutionException("the member has stopped");
+        }
         Bootstrap bootstrap =
                 new Bootstrap()
-                        .group(loops.group())
+                        .group(loop)
                         .channel(loops.clientChannel())
                         .option(ChannelOption.TCP_NODELAY, true)
                         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, READ_TIMEOUT_MILLIS)
