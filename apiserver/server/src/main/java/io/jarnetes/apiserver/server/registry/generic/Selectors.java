@@ -37,26 +37,31 @@ final class Selectors {
             if (info.namespaced() && namespace.isEmpty() && inNamespace != null) {
                 space = inNamespace;
             }
-            boolean one =
-                    name != null && !name.isEmpty() && (!info.namespaced() || !space.isEmpty());
-            String key = one && name != null ? storage.key(space, name) : storage.prefix(space);
-            FieldSelector rest = one ? fields.without("metadata.name") : fields;
-            // Each version of a custom resource has its own fields.
-            if (storage.converts()
-                    && !rest.without("metadata.name")
-                            .without("metadata.namespace")
-                            .isEverything()) {
-                return new Selection(key, one, filter(info, labels, FieldSelector.EVERYTHING))
-                        .afterConversion(fieldFilter(info, rest));
+            if (name != null && !name.isEmpty() && (!info.namespaced() || !space.isEmpty())) {
+                FieldSelector rest = fields.without("metadata.name");
+                return selection(info, storage, storage.key(space, name), true, labels, rest);
             }
-            return new Selection(
-                    key,
-                    one,
-                    filter(info, labels, rest),
-                    one ? null : node(info, rest.exactly(NODE)));
+            return selection(info, storage, storage.prefix(space), false, labels, fields);
         } catch (SelectorException e) {
             throw ApiException.badRequest(String.valueOf(e.getMessage()));
         }
+    }
+
+    private static Selection selection(
+            ResourceInfo info,
+            ResourceStorage storage,
+            String key,
+            boolean exact,
+            LabelSelector labels,
+            FieldSelector fields) {
+        FieldSelector own = fields.without("metadata.name").without("metadata.namespace");
+        if (storage.converts() && !own.isEverything()) {
+            // Each version of a custom resource has its own fields.
+            return new Selection(key, exact, filter(info, labels, FieldSelector.EVERYTHING))
+                    .afterConversion(fieldFilter(info, fields));
+        }
+        Selection.Field node = exact ? null : node(info, fields.exactly(NODE));
+        return new Selection(key, exact, filter(info, labels, fields), node);
     }
 
     /**
