@@ -207,7 +207,7 @@ class StatefulSetControllerTest {
 
     @Test
     void oldRevisionsBeyondTheLimitAreDeleted() {
-        set("revisionHistoryLimit: 1");
+        set("minReadySeconds: 0");
         world.edit(Resource.STATEFUL_SETS, "db", "{spec: {revisionHistoryLimit: 1}}");
         world.start(StatefulSetController::start);
         for (String image : List.of("v1", "v2", "v3", "v4")) {

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.api.model.admission.v1.AdmissionRequest;
 import io.fabric8.kubernetes.api.model.admission.v1.AdmissionReview;
 import io.fabric8.kubernetes.api.model.admission.v1.AdmissionReviewBuilder;
@@ -111,9 +112,7 @@ class WebhookTest {
                         .withNewResponse()
                         .withUid(request.getUid())
                         .withAllowed(!request.getName().equals("admin"))
-                        .withNewStatus()
-                        .withMessage(REFUSAL)
-                        .endStatus()
+                        .withStatus(new StatusBuilder().withMessage(REFUSAL).build())
                         .endResponse()
                         .build();
         byte[] body = json.asJson(answer).getBytes(UTF_8);
