@@ -8,6 +8,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -81,12 +82,22 @@ final class Http2Server implements AutoCloseable {
                                                                                 .maxConcurrentStreams(
                                                                                         maxStreams))
                                                                 .build(),
-                                                        new Http2MultiplexHandler(streams()));
+                                                        new Http2MultiplexHandler(streams()),
+                                                        new Refusals());
                                     }
                                 })
                         .bind("127.0.0.1", 0)
                         .sync()
                         .channel();
+    }
+
+    /** Some tests let the handshake fail, which Netty would log. */
+    private static final class Refusals extends ChannelInboundHandlerAdapter {
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            context.close();
+        }
     }
 
     private ChannelInitializer<Channel> streams() {

@@ -95,8 +95,12 @@ abstract sealed class Connection {
     /** HTTP/1.1, with one request at a time. */
     static final class Http1 extends Connection {
 
+        private static final String LAST = "last";
+
         Http1(Channel channel) {
             super(channel);
+            // Between two requests, nobody else is there to handle a reset by the server.
+            channel.pipeline().addLast(LAST, new CloseOnError());
         }
 
         @Override
@@ -114,7 +118,7 @@ abstract sealed class Connection {
                 channel().config().setAutoRead(true);
                 over.run();
             });
-            channel().pipeline().addLast(exchange);
+            channel().pipeline().addBefore(LAST, null, exchange);
             opened.accept(channel());
             write(channel(), request, exchange);
         }

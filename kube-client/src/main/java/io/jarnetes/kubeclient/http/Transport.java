@@ -239,7 +239,8 @@ public final class Transport implements AutoCloseable {
             return;
         }
         SslHandler handler = context.newHandler(channel.alloc(), host, port);
-        Refused refused = new Refused();
+        // The requests learn of a failed handshake from its future.
+        CloseOnError refused = new CloseOnError();
         channel.pipeline().addLast(handler, refused);
         handler.handshakeFuture()
                 .addListener(done -> {
@@ -273,18 +274,6 @@ public final class Transport implements AutoCloseable {
             connection.channel().close();
         }
         proceed();
-    }
-
-    /**
-     * Swallows the exception of a failed handshake, which the requests were told already, so that
-     * Netty doesn't log it.
-     */
-    private static final class Refused extends ChannelInboundHandlerAdapter {
-
-        @Override
-        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            context.close();
-        }
     }
 
     /**
