@@ -24,7 +24,7 @@ public final class Rhythm {
         return untilNext(period, Duration.ZERO);
     }
 
-    /** The same for beats that come {@code offset} after the multiples of the period. */
+    /** The time until the next beat, with all beats shifted by {@code offset}. */
     public static Duration untilNext(Duration period, Duration offset) {
         return untilNext(period, offset, System.nanoTime());
     }

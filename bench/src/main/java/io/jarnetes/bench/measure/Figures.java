@@ -79,7 +79,7 @@ public final class Figures {
         (ours ? row.ours : row.theirs).add(value);
     }
 
-    /** Adds the quotient of two figures of ours. Its target applies also without a peer. */
+    /** Adds the ratio of two of our own figures, which is checked even without a peer. */
     public void addQuotient(String name, String unit, String dividend, String divisor) {
         add(name, unit, true, ourMedian(dividend) / ourMedian(divisor));
         quotients.add(name);

@@ -34,7 +34,7 @@ public final class EtcdMembers implements Program, AutoCloseable {
         return runtime;
     }
 
-    /** To be called when all members have ended. */
+    /** Call this only after all members have stopped. */
     @Override
     public synchronized void close() {
         if (runtime != null) {

@@ -218,12 +218,12 @@ public final class ApiException extends RuntimeException {
                         StatusDetails.ofCauses(List.of(cause))));
     }
 
-    /** For a request that no server can answer now. */
     /** An error to which upstream gives no reason: its message is sent as it is, with 500. */
     public static ApiException unclassified(String message) {
         return new ApiException(new ApiStatus(500, "", message, null));
     }
 
+    /** For a request that no server can answer now. */
     public static ApiException serviceUnavailable(String message) {
         return plain(503, "ServiceUnavailable", message);
     }

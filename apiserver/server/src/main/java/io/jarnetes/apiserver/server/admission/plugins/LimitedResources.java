@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class LimitedResources {
 
-    /** Everything may be used without a quota. */
+    /** The default: no resource requires a quota. */
     public static final LimitedResources NONE = new LimitedResources(List.of());
 
     private final List<JsonNode> limits;

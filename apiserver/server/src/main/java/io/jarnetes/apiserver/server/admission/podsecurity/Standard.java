@@ -44,9 +44,9 @@ record Standard(Level level, int minor) {
     }
 
     /**
-     * This standard with the level and the version that settings give it, if they do.
+     * Returns a copy whose level and version are overridden by the settings, where they are set.
      *
-     * @param key of the level; that of the version has {@code -version} appended
+     * @param key the level's key; the version's key is the same plus {@code -version}
      * @param otherwise replaces an invalid level; an invalid version counts as the latest
      * @param field makes the path of a key, for errors
      */

@@ -89,7 +89,7 @@ final class AccessReview {
                             case NOT_IN, NOT_EQUALS -> "NotIn";
                             case EXISTS -> "Exists";
                             case DOES_NOT_EXIST -> "DoesNotExist";
-                            // A review can't say these; without them it asks for more, not less.
+                            // Reviews lack these operators. Dropping one widens the request.
                             case GREATER_THAN, LESS_THAN -> null;
                         };
                 if (operator != null) {
@@ -97,7 +97,7 @@ final class AccessReview {
                 }
             }
         } catch (SelectorException e) {
-            // It counts as none, like an invalid field selector.
+            // An invalid label selector is ignored, just like an invalid field selector.
             return;
         }
     }
