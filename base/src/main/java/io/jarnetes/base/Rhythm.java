@@ -29,7 +29,7 @@ public final class Rhythm {
         return untilNext(period, offset, System.nanoTime());
     }
 
-    /** The same by another clock than the machine's. */
+    /** The time until the next beat of the given clock. */
     public static Duration untilNext(Duration period, InstantSource clock) {
         long nowNanos = Duration.between(Instant.EPOCH, clock.instant()).toNanos();
         return untilNext(period, Duration.ZERO, nowNanos);

@@ -85,7 +85,7 @@ public final class GoTime {
         return epochSecond(text) != Long.MIN_VALUE;
     }
 
-    /** The same for {@link #micros}. */
+    /** Like {@link #isPlainSeconds}, for the form that {@link #micros} writes. */
     static boolean isPlainMicros(String text) {
         int dot = PLAIN.length() - 1;
         if (text.length() != dot + ".000000Z".length() || text.charAt(dot) != '.') {

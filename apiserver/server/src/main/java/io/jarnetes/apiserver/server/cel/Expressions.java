@@ -39,7 +39,7 @@ public final class Expressions {
         return new Expressions(Language.CHECKER.with(variables, List.of(optional)));
     }
 
-    /** The same for expressions that create patches: {@code Object{}} and {@code JSONPatch{}}. */
+    /** A copy whose expressions may create patches: {@code Object{}} and {@code JSONPatch{}}. */
     public Expressions withPatches() {
         return new Expressions(checker.withPatches());
     }

@@ -172,10 +172,7 @@ public final class Storage implements AutoCloseable {
         return made;
     }
 
-    /**
-     * The same for one of many resources that may never be used: its cache isn't loaded before it
-     * is.
-     */
+    /** The storage of a resource that may never be used. Its cache is loaded at the first use. */
     public ResourceStorage seldom(
             String group,
             String resource,

@@ -140,8 +140,8 @@ public final class AdmissionPlugins {
     }
 
     /**
-     * The same for the old flag {@code --admission-control}, which lists all plugins that are to be
-     * on.
+     * Checks the names in the old flag {@code --admission-control}, which lists all plugins that
+     * are to be on.
      *
      * @throws IllegalArgumentException for names that upstream doesn't know
      */

@@ -50,7 +50,7 @@ public final class PolicyLanguage {
         return of(spec, DeclaredType.DYN, DeclaredType.DYN);
     }
 
-    /** The same for objects and parameters of known types. */
+    /** Compiles the variables with known types for the object and the parameters. */
     static PolicyLanguage of(JsonNode spec, DeclaredType object, DeclaredType parameters) {
         Map<String, DeclaredType> given = new HashMap<>();
         given.put(RequestTypes.OBJECT, object);

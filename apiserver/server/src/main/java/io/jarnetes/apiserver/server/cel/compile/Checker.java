@@ -83,7 +83,8 @@ public final class Checker {
     }
 
     /**
-     * The same for expressions that may create patches, with {@code Object} and {@code JSONPatch}.
+     * A copy that also accepts expressions that create patches, with {@code Object} and {@code
+     * JSONPatch}.
      */
     public Checker withPatches() {
         return new Checker(base, functions, variables, optional, true);

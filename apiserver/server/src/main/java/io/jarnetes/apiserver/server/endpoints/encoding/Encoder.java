@@ -224,7 +224,7 @@ public final class Encoder {
         return line;
     }
 
-    /** The same for a list, which already ends with a line feed. */
+    /** Indents a list if the client asked for that; a list already ends with a line feed. */
     private Pieces look(Pieces body) {
         return accepted.pretty() ? Pieces.of(look(body.whole())) : body;
     }

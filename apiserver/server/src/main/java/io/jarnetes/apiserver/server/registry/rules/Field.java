@@ -119,7 +119,7 @@ public record Field(JsonNode value, String path, FieldErrors errors) {
         }
     }
 
-    /** The same for a field that is a pointer upstream: an empty text counts as a value. */
+    /** Requires one of the values in a field that is a pointer upstream, where "" counts as set. */
     void givenOneOf(List<String> values) {
         if (set()) {
             supported(values);

@@ -25,14 +25,14 @@ public final class AddressWarnings {
                 isUnusual(value, address));
     }
 
-    /** The same for each address of a list. */
+    /** Adds the warnings for each address of a list. */
     public static void ips(JsonNode list, String at, List<String> warnings) {
         for (int i = 0; i < list.size(); i++) {
             warnings.addAll(ip(at + "[" + i + "]", list.path(i).asString("")));
         }
     }
 
-    /** The same for a field with an address in each object of a list. */
+    /** Adds the warnings for the address in one field of each object of a list. */
     public static void ips(JsonNode list, String field, String at, List<String> warnings) {
         for (int i = 0; i < list.size(); i++) {
             String address = list.path(i).path(field).asString("");
@@ -67,7 +67,7 @@ public final class AddressWarnings {
         return spelled(at, "CIDR value", "CIDR value", value, text + "/" + length, unusual);
     }
 
-    /** The same for each network of a list. */
+    /** Adds the warnings for each network of a list. */
     public static void cidrs(JsonNode list, String at, List<String> warnings) {
         for (int i = 0; i < list.size(); i++) {
             warnings.addAll(cidr(at + "[" + i + "]", list.path(i).asString("")));

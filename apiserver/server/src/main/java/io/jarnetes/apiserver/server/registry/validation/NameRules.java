@@ -157,7 +157,7 @@ public final class NameRules {
         return errors;
     }
 
-    /** The same for annotations, whose keys ignore case. */
+    /** The key of an annotation is a qualified name in which case is ignored. */
     public static List<String> annotationKey(String value) {
         return qualifiedName(value.toLowerCase(Locale.ROOT));
     }
