@@ -148,15 +148,14 @@ final class PodUsage extends QuotaUsage {
     }
 
     @Override
-    boolean inScope(String scope, String operator, List<String> values, ObjectNode pod) {
+    boolean inScope(QuotaScope scope, ObjectNode pod) {
         boolean bestEffort = Trees.text(pod, "status", "qosClass").equals("BestEffort");
-        return switch (scope) {
+        return switch (scope.name()) {
             case "Terminating" -> terminating(pod);
             case "NotTerminating" -> !terminating(pod);
             case "BestEffort" -> bestEffort;
             case "NotBestEffort" -> !bestEffort;
-            case "PriorityClass" ->
-                    selects(operator, values, Trees.text(pod, "spec", "priorityClassName"));
+            case "PriorityClass" -> scope.selects(Trees.text(pod, "spec", "priorityClassName"));
             case "CrossNamespacePodAffinity" -> looksElsewhere(pod);
             default -> false;
         };

@@ -16,7 +16,7 @@ record QuotaScope(String name, String operator, List<String> values) {
                 Trees.texts(requirement, "values"));
     }
 
-    /** Those of a quota, from its list of scopes and from its selector. */
+    /** The scopes of a quota, from its list of scopes and from its selector. */
     static List<QuotaScope> all(ObjectNode quota) {
         return Stream.concat(
                         Trees.texts(quota, "spec", "scopes").stream()
@@ -24,6 +24,16 @@ record QuotaScope(String name, String operator, List<String> values) {
                         Trees.items(quota, "spec", "scopeSelector", "matchExpressions").stream()
                                 .map(QuotaScope::of))
                 .toList();
+    }
+
+    /** Whether this selects the name of a class; an empty name stands for none. */
+    boolean selects(String className) {
+        return switch (operator) {
+            case "In" -> values.contains(className);
+            case "NotIn" -> !values.contains(className);
+            case "DoesNotExist" -> className.isEmpty();
+            default -> !className.isEmpty();
+        };
     }
 
     /** As Go prints the struct. */

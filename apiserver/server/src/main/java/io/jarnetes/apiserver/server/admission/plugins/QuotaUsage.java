@@ -106,23 +106,9 @@ class QuotaUsage {
         return QuotaScope.all(quota).stream().allMatch(scope -> inScope(scope, object));
     }
 
-    final boolean inScope(QuotaScope scope, ObjectNode object) {
-        return inScope(scope.name(), scope.operator(), scope.values(), object);
-    }
-
     /** Objects without scopes never match a quota that has one. */
-    boolean inScope(String scope, String operator, List<String> values, ObjectNode object) {
+    boolean inScope(QuotaScope scope, ObjectNode object) {
         return false;
-    }
-
-    /** Whether a selector matches a name; an empty name stands for none. */
-    static boolean selects(String operator, List<String> values, String name) {
-        return switch (operator) {
-            case "In" -> values.contains(name);
-            case "NotIn" -> !values.contains(name);
-            case "DoesNotExist" -> name.isEmpty();
-            default -> !name.isEmpty();
-        };
     }
 
     /** The class that a claim names, as it may still do by annotation; empty for none. */
@@ -225,12 +211,9 @@ class QuotaUsage {
         }
 
         @Override
-        boolean inScope(String scope, String operator, List<String> values, ObjectNode claim) {
-            return scope.equals("VolumeAttributesClass")
-                    && selects(
-                            operator,
-                            values,
-                            Trees.text(claim, "spec", "volumeAttributesClassName"));
+        boolean inScope(QuotaScope scope, ObjectNode claim) {
+            return scope.name().equals("VolumeAttributesClass")
+                    && scope.selects(Trees.text(claim, "spec", "volumeAttributesClassName"));
         }
     }
 }
