@@ -340,7 +340,7 @@ public final class FakeApiServer implements AutoCloseable {
         try {
             while (!closed && breaks.get() == opened) {
                 List<FakeStore.Change> found =
-                        store.after(ask.resource(), ask.namespace(), at, LOOK);
+                        store.changes().after(ask.resource(), ask.namespace(), at, LOOK);
                 if (held.contains(ask.resource().groupResource())) {
                     // Events are held back for now.
                     java.util.concurrent.locks.LockSupport.parkNanos(LOOK.toNanos() / 10);

@@ -4,14 +4,11 @@ import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -37,20 +34,16 @@ public final class FakeStore {
 
     private static final String ALPHANUMS = "bcdfghjklmnpqrstvwxz2456789";
     private static final int GRACE_SECONDS = 30;
+    private static final String GRACE_FIELD = "deletionGracePeriodSeconds";
 
     private final Clock clock;
     private final SplittableRandom random;
     private final TreeMap<String, KubeObject> objects = new TreeMap<>();
-    private final List<Change> changes = new ArrayList<>();
+    private final FakeChanges changes = new FakeChanges();
     private final List<Observer> observers = new ArrayList<>();
     private final List<AssertionError> failures = new ArrayList<>();
     private long revision = 1;
-    private long compacted;
     private long uids;
-
-    // Not Object.wait: before JDK 25.0.4, a virtual thread can stay blocked for good after a timed
-    // wait (JDK-8373120), and so can every thread that needs the monitor.
-    private volatile CountDownLatch nextWrite = new CountDownLatch(1);
 
     public FakeStore(Clock clock, long seed) {
         this.clock = clock;
@@ -77,7 +70,7 @@ public final class FakeStore {
 
     /** Watches that start at or before the present version will be told that it is too old. */
     public synchronized void compact() {
-        compacted = revision;
+        changes.compact(revision);
     }
 
     private static String key(Resource resource, String namespace, String name) {
@@ -103,38 +96,8 @@ public final class FakeStore {
         return List.copyOf(objects.subMap(from, from + Character.MAX_VALUE).values());
     }
 
-    /** The writes of a resource after a revision; waits up to {@code limit} for the first one. */
-    List<Change> after(Resource resource, String namespace, long from, Duration limit)
-            throws InterruptedException {
-        CountDownLatch written = nextWrite;
-        List<Change> found = matching(resource, namespace, from);
-        if (found.isEmpty() && written.await(limit.toNanos(), TimeUnit.NANOSECONDS)) {
-            found = matching(resource, namespace, from);
-        }
-        return found;
-    }
-
-    private synchronized List<Change> matching(Resource resource, String namespace, long from) {
-        if (from < compacted) {
-            throw ApiException.of(
-                    410,
-                    Json.of(
-                            "code",
-                            410,
-                            "reason",
-                            "Expired",
-                            "message",
-                            "too old resource version: " + from));
-        }
-        List<Change> found = new ArrayList<>();
-        for (int i = changes.size() - 1; i >= 0 && changes.get(i).revision() > from; i--) {
-            Change change = changes.get(i);
-            if (change.resource().groupResource().equals(resource.groupResource())
-                    && (namespace.isEmpty() || change.object().namespace().equals(namespace))) {
-                found.addFirst(change);
-            }
-        }
-        return found;
+    FakeChanges changes() {
+        return changes;
     }
 
     /** Stores an object unchanged, with its status; adds a UID and times if it has none. */
@@ -325,8 +288,6 @@ public final class FakeStore {
         return object.finalizers().isEmpty() && !kept && !runs;
     }
 
-    private static final String GRACE_FIELD = "deletionGracePeriodSeconds";
-
     /**
      * @param options a DeleteOptions; empty for none
      */
@@ -423,7 +384,6 @@ public final class FakeStore {
             Resource resource, String type, @Nullable KubeObject before, KubeObject object) {
         Change change =
                 new Change(revision, resource, type, before == null ? object : before, object);
-        changes.add(change);
         for (Observer observer : observers) {
             try {
                 observer.changed(change);
@@ -431,8 +391,6 @@ public final class FakeStore {
                 failures.add(e);
             }
         }
-        CountDownLatch written = nextWrite;
-        nextWrite = new CountDownLatch(1);
-        written.countDown();
+        changes.add(change);
     }
 }
