@@ -167,7 +167,8 @@ public record Quantity(BigDecimal value, Format format, String text)
 
     /** Whether it is a whole number after rounding up to thousandths, as upstream rounds it. */
     public boolean isWhole() {
-        return value.setScale(3, RoundingMode.UP).remainder(BigDecimal.ONE).signum() == 0;
+        return value.scale() <= 0
+                || value.setScale(3, RoundingMode.UP).remainder(BigDecimal.ONE).signum() == 0;
     }
 
     @Override

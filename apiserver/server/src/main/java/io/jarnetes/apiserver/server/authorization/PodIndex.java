@@ -1,6 +1,8 @@
 package io.jarnetes.apiserver.server.authorization;
 
 import io.jarnetes.apiserver.server.informers.Informer;
+import io.jarnetes.apiserver.server.storage.StoredObject;
+import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.Trees;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -44,6 +46,12 @@ public final class PodIndex implements Informer.Sink {
             Set<String> claims,
             Set<String> resourceClaims) {}
 
+    /** An unbound pod gives no node any rights, so only its metadata is read. */
+    @Override
+    public ObjectNode read(StoredObject pod) {
+        return pod.mayHave("nodeName") ? pod.tree() : Json.of("metadata", pod.metadata());
+    }
+
     @Override
     public void replace(Map<String, ObjectNode> objects) {
         pods.keySet().stream().filter(key -> !objects.containsKey(key)).forEach(this::remove);
@@ -52,7 +60,7 @@ public final class PodIndex implements Informer.Sink {
 
     @Override
     public void put(String key, ObjectNode object) {
-        Refs refs = read(object);
+        Refs refs = refs(object);
         Refs before = pods.put(key, refs);
         if (before != null && !before.node.equals(refs.node)) {
             forget(key, before.node);
@@ -98,7 +106,7 @@ public final class PodIndex implements Informer.Sink {
         return false;
     }
 
-    private static Refs read(ObjectNode pod) {
+    private static Refs refs(ObjectNode pod) {
         JsonNode spec = pod.path("spec");
         Set<String> secrets = new HashSet<>();
         Set<String> configMaps = new HashSet<>();

@@ -22,6 +22,7 @@ import io.jarnetes.apiserver.server.registry.conversion.BuiltInConverter;
 import io.jarnetes.apiserver.server.registry.managedfields.SchemaFieldManager;
 import io.jarnetes.apiserver.server.reviews.HookClients;
 import io.jarnetes.apiserver.server.storage.Storage;
+import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.base.Supervisor;
@@ -140,7 +141,6 @@ public final class CustomResources implements ServedResources, AutoCloseable {
                 Informer.start(
                         registry.store(DEFINITIONS.group(), DEFINITIONS.resource()),
                         new Definitions(),
-                        DeclaredSchema::read,
                         supervisor,
                         log);
         informer.synced().thenRun(() -> synced.complete(null));
@@ -227,6 +227,11 @@ public final class CustomResources implements ServedResources, AutoCloseable {
 
     /** Receives the definitions; called only by the informer's thread. */
     private final class Definitions implements Informer.Sink {
+
+        @Override
+        public ObjectNode read(StoredObject definition) {
+            return DeclaredSchema.read(definition);
+        }
 
         @Override
         public void replace(Map<String, ObjectNode> objects) {

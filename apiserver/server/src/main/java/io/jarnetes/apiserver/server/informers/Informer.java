@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -31,7 +30,6 @@ public final class Informer implements AutoCloseable {
 
     private final Store store;
     private final Sink sink;
-    private final Function<StoredObject, ObjectNode> reader;
     private final Log log;
     private final CompletableFuture<Void> synced = new CompletableFuture<>();
     private final Thread thread;
@@ -40,6 +38,11 @@ public final class Informer implements AutoCloseable {
 
     /** Receives what an informer sees; called only by its thread. */
     public interface Sink {
+
+        /** Parses an object. A sink may leave out what it doesn't need, except the metadata. */
+        default ObjectNode read(StoredObject object) {
+            return object.tree();
+        }
 
         /**
          * Replaces everything that the sink knows by the existing objects. The keys are {@code
@@ -60,15 +63,9 @@ public final class Informer implements AutoCloseable {
         default void caughtUp() {}
     }
 
-    private Informer(
-            Store store,
-            Sink sink,
-            Function<StoredObject, ObjectNode> reader,
-            Supervisor supervisor,
-            Log log) {
+    private Informer(Store store, Sink sink, Supervisor supervisor, Log log) {
         this.store = store;
         this.sink = sink;
-        this.reader = reader;
         this.log = log;
         this.thread =
                 Thread.ofVirtual()
@@ -81,21 +78,7 @@ public final class Informer implements AutoCloseable {
      *     would be wrong from then on
      */
     public static Informer start(Store store, Sink sink, Supervisor supervisor, Log log) {
-        return start(store, sink, StoredObject::tree, supervisor, log);
-    }
-
-    /**
-     * The same for large objects.
-     *
-     * @param reader reads an object, and may leave out what the sink doesn't need
-     */
-    public static Informer start(
-            Store store,
-            Sink sink,
-            Function<StoredObject, ObjectNode> reader,
-            Supervisor supervisor,
-            Log log) {
-        Informer informer = new Informer(store, sink, reader, supervisor, log);
+        Informer informer = new Informer(store, sink, supervisor, log);
         informer.thread.start();
         return informer;
     }
@@ -148,7 +131,7 @@ public final class Informer implements AutoCloseable {
                 switch (event) {
                     case WatchEvent.Change change -> {
                         if (beginning) {
-                            ObjectNode object = reader.apply(change.object());
+                            ObjectNode object = sink.read(change.object());
                             initial.put(key(object), object);
                         } else {
                             apply(change);
@@ -175,7 +158,7 @@ public final class Informer implements AutoCloseable {
     }
 
     private void apply(WatchEvent.Change change) {
-        ObjectNode object = reader.apply(change.object());
+        ObjectNode object = sink.read(change.object());
         if (change.type() == WatchEvent.Type.DELETED) {
             sink.remove(key(object));
         } else {

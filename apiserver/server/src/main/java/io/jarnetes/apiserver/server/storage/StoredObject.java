@@ -59,7 +59,7 @@ public final class StoredObject {
     }
 
     /**
-     * The same for large objects.
+     * A new tree of a large object, in which one field is left unparsed.
      *
      * @param field the field whose values stay text, see {@link JsonText}
      */
@@ -70,6 +70,11 @@ public final class StoredObject {
     /** {@code metadata} alone, as a new tree, which the caller may change. */
     public ObjectNode metadata() {
         return StoredJson.metadata(json);
+    }
+
+    /** Whether a field of this name may exist at any depth; much cheaper than {@link #tree}. */
+    public boolean mayHave(String field) {
+        return new String(json, StandardCharsets.ISO_8859_1).contains('"' + field + '"');
     }
 
     /** A part of {@link #json}. */

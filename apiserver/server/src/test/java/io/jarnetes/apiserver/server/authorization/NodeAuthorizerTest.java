@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.apiserver.server.admission.FakeListers;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.bootstrap.BootstrapPolicy;
+import io.jarnetes.apiserver.server.informers.Informer;
+import io.jarnetes.apiserver.server.storage.StoredObject;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 class NodeAuthorizerTest {
 
@@ -64,6 +68,21 @@ class NodeAuthorizerTest {
         assertThat(ask("get", "persistentvolumes", "", "pv").allowed()).isTrue();
         assertThat(ask("create", "serviceaccounts/token", "ns", "robot").allowed()).isTrue();
         assertThat(ask("get", "pods", "ns", "p").allowed()).isTrue();
+    }
+
+    @Test
+    void aStoredPodGivesRightsOnceItIsBound() {
+        store("'imagePullSecrets':[{'name':'pull'}]");
+        assertThat(ask("get", "secrets", "ns", "pull").allowed()).isFalse();
+        store("'imagePullSecrets':[{'name':'pull'}],'nodeName':'n1'");
+        assertThat(ask("get", "secrets", "ns", "pull").allowed()).isTrue();
+    }
+
+    private void store(String spec) {
+        String json = "{'metadata':{'name':'q','namespace':'ns'},'spec':{" + spec + "}}";
+        byte[] bytes = json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+        ObjectNode pod = pods.read(new StoredObject("/registry/pods/ns/q", 1, bytes));
+        pods.put(Informer.key(pod), pod);
     }
 
     @Test
