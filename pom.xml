@@ -454,6 +454,8 @@
               <!-- A test that hangs fails by its name, and the others go on. No machine is so slow. -->
               <junit.jupiter.execution.timeout.default>15 m</junit.jupiter.execution.timeout.default>
               <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
+              <!-- The tests of testing and of the examples have no logger, and needn't be told so. -->
+              <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
               <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/hack/lib/logging.properties</java.util.logging.config.file>
             </systemPropertyVariables>
           </configuration>

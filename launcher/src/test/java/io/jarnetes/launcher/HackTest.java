@@ -157,12 +157,11 @@ class HackTest {
      */
     @Test
     void aCacheThatTheRuntimeRefusesIsIgnoredSilently() throws IOException {
-        Path jar = Path.of("target", "jarnetes.jar").toAbsolutePath();
-        Path link = Files.createSymbolicLink(dir.resolve("j.jar"), jar);
+        Path jar = Files.copy(Path.of("target", "jarnetes.jar"), dir.resolve("j.jar"));
         Files.writeString(dir.resolve("j.aot"), "made elsewhere");
         String run =
                 "top=%s/.. JARNETES_JAR=%s; . %s/lib/java; find_java; . %s/lib/build; run_jar j version 2>&1"
-                        .formatted(HACK, link, HACK, HACK);
+                        .formatted(HACK, jar, HACK, HACK);
         assertThat(tools.ok(run)).startsWith("jarnetes ").hasLineCount(1);
     }
 
