@@ -31,6 +31,10 @@ import java.util.Set;
  * whether the Protobuf library is as new as its compiler. Both answers are known here, and finding
  * them costs a call of etcdctl 25 ms, because the whole jar is searched for Android's classes.
  *
+ * <p>Before the first handshake with the JDK's engine, Netty tries whether it may wrap trust managers,
+ * which only a JVM in FIPS mode refuses. For that it encrypts and decrypts a key, which costs the
+ * first call of kubectl a tenth of a second.
+ *
  * <p>Run by the source launcher after shading: {@code java PrepareClasses.java SHADED JAR}. The new
  * jar replaces an older one atomically, because a control plane may be running from that: it
  * continues to read the old file, while overwriting the file would make it miss classes.
@@ -45,7 +49,9 @@ final class PrepareClasses {
             Map.of(
                     "/com/google/protobuf/Android.class", Set.of("getClassForName"),
                     "/com/google/protobuf/RuntimeVersion.class",
-                            Set.of("<clinit>", "validateProtobufGencodeVersion"));
+                            Set.of("<clinit>", "validateProtobufGencodeVersion"),
+                    "/io/netty/handler/ssl/JdkSslServerContext.class",
+                            Set.of("checkIfWrappingTrustManagerIsSupported"));
 
     private PrepareClasses() {}
 
@@ -56,7 +62,6 @@ final class PrepareClasses {
     }
 
     private static void prepare(Path jar) throws IOException {
-        int[] raised = {0};
         try (URLClassLoader loader = new URLClassLoader(new java.net.URL[] {jar.toUri().toURL()});
                 FileSystem files =
                         FileSystems.newFileSystem(URI.create("jar:" + jar.toUri()), Map.of())) {
@@ -74,7 +79,6 @@ final class PrepareClasses {
                                 throws IOException {
                             if (file.toString().endsWith(".class") && version(file) < OLDEST_CACHED) {
                                 Files.write(file, raise(classFile, Files.readAllBytes(file)));
-                                raised[0]++;
                             }
                             Set<String> needless = NEEDLESS.get(file.toString());
                             if (needless != null) {
@@ -84,7 +88,6 @@ final class PrepareClasses {
                         }
                     });
         }
-        System.err.println(raised[0] + " classes raised to version " + JAVA_8);
     }
 
     private static int version(Path file) throws IOException {

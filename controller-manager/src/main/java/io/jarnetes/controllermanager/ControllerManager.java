@@ -214,7 +214,13 @@ public final class ControllerManager implements AutoCloseable {
         there.await(FIRST_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** As upstream, creates all accounts, even those whose controllers have nothing to do yet. */
+    /**
+     * As upstream, creates all accounts, even those whose controllers have nothing to do yet.
+     *
+     * <p>They are created one after the other on purpose. The first snapshot of a test's cluster
+     * waits for the last one, and by then the controllers have made their first writes. If a
+     * snapshot lacked those, the controllers would repeat them after every reset.
+     */
     private void makeAccounts(ServiceAccountClients all) {
         Informer known = context.informer(Resource.SERVICE_ACCOUNTS);
         try {

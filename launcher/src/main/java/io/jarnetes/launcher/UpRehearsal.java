@@ -1,14 +1,26 @@
 package io.jarnetes.launcher;
 
+import io.jarnetes.kubeclient.ApiClient;
+import io.jarnetes.kubeclient.KubeConfig;
+import io.jarnetes.kubeclient.Resource;
+import io.jarnetes.kubemodel.Json;
+import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
+import io.jarnetes.launcher.snapshots.Snapshots;
 import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.pki.PkiDirectory;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,6 +33,14 @@ final class UpRehearsal {
 
     private static final long LOOK_NANOS = 20_000_000;
     private static final Pattern ENDPOINT = Pattern.compile("https://[0-9.:]+");
+    private static final String NAME = "rehearsal";
+    private static final String DEPLOYMENT =
+            """
+            {"metadata": {"name": "web"},
+             "spec": {"replicas": 2, "selector": {"matchLabels": {"app": "web"}},
+               "template": {"metadata": {"labels": {"app": "web"}},
+                 "spec": {"containers": [{"name": "web", "image": "nginx"}]}}}}
+            """;
 
     private UpRehearsal() {}
 
@@ -31,12 +51,11 @@ final class UpRehearsal {
     }
 
     private static void rehearse(Path dir) {
-        while (!DirectoryLock.isReady(dir)) {
-            LockSupport.parkNanos(LOOK_NANOS);
-        }
+        await(() -> DirectoryLock.isReady(dir));
         try {
             Matcher endpoint = ENDPOINT.matcher(Files.readString(DataDirectory.envFile(dir)));
             if (endpoint.find()) {
+                firstTest(dir.resolve("pki"), endpoint.group());
                 PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
                 String certificates = dir.resolve("pki/etcd").toString();
                 EtcdctlRehearsal.play(endpoint.group(), certificates, nowhere, nowhere);
@@ -44,6 +63,27 @@ final class UpRehearsal {
             System.out.println("rehearsed");
         } catch (IOException e) {
             System.err.println("rehearsal: " + Sentence.of(e));
+        }
+    }
+
+    /** What most labs and tests begin with: a snapshot, and a Deployment in a new namespace. */
+    private static void firstTest(Path keys, String etcd) throws IOException {
+        PkiDirectory pki = new PkiDirectory(keys, Clock.systemUTC(), new SecureRandom());
+        try (Snapshots snapshots = new Snapshots(List.of(etcd), pki);
+                ApiClient api = ApiClient.connect(KubeConfig.load(pki.kubeconfig("admin")), NAME)) {
+            snapshots.save(NAME);
+            api.create(Resource.NAMESPACES, "", Json.of("metadata", Json.of("name", NAME)));
+            await(() -> api.find(Resource.SERVICE_ACCOUNTS, NAME, "default").isPresent());
+            KubeObject web = api.create(Resource.DEPLOYMENTS, NAME, Json.parse(DEPLOYMENT));
+            String path = Resource.DEPLOYMENTS.path(web);
+            await(() -> Trees.integer(api.get(path), 0, "status", "readyReplicas") == 2);
+        }
+    }
+
+    /** Waits without a limit: {@code hack/lib/train} gives up on a run that takes too long. */
+    private static void await(BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            LockSupport.parkNanos(LOOK_NANOS);
         }
     }
 }

@@ -30,7 +30,9 @@ import tools.jackson.databind.node.ObjectNode;
 final class NodeAgent implements AutoCloseable {
 
     private static final int POD_WORKERS = 4;
-    private static final Duration RETRY = Duration.ofMillis(25);
+
+    /** Every node retries on its own; a hundred faster ones would slow the API server's start. */
+    private static final Duration RETRY = Duration.ofMillis(200);
 
     /** How often a kubelet reports its whole status even if nothing has changed. */
     private static final Duration STATUS_PERIOD = Duration.ofMinutes(5);

@@ -20,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.TrustManager;
 
 /**
  * Serves {@code /healthz}, {@code /livez} and {@code /readyz} to everybody, and {@code /metrics} to
@@ -53,7 +54,10 @@ public final class ServingEndpoint implements AutoCloseable {
         try {
             server = HttpsServer.create(new InetSocketAddress(config.address(), config.port()), 0);
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(new ServingKeys[] {ServingKeys.of(config, name)}, null, null);
+            // No trust managers, since no client is asked for a certificate. With null, the JDK
+            // would parse all authorities that it knows.
+            context.init(
+                    new ServingKeys[] {ServingKeys.of(config, name)}, new TrustManager[0], null);
             server.setHttpsConfigurator(new ChosenProtocol(context, config.protocol()));
         } catch (GeneralSecurityException e) {
             throw new IOException("the serving certificate can't be used: " + e.getMessage(), e);

@@ -40,19 +40,21 @@ public final class Readiness {
         open.put(
                 "kube-scheduler",
                 new Check("holds its lease", () -> leads("kube-scheduler", identity)));
+        IntStream.range(0, options.nodes())
+                .mapToObj(i -> "node-" + i)
+                .forEach(node -> open.put(node, new Check("Ready", () -> nodeReady(node))));
+        // Last, because it comes last. Right after it all other controllers start, and the API
+        // server is slow to answer for a moment.
         open.put(
                 "namespace default",
                 new Check(
                         "has its ServiceAccount",
                         () -> exists("/api/v1/namespaces/default/serviceaccounts/default")));
-        IntStream.range(0, options.nodes())
-                .mapToObj(i -> "node-" + i)
-                .forEach(node -> open.put(node, new Check("Ready", () -> nodeReady(node))));
     }
 
     /**
      * Checks the components that aren't ready yet, in order, and stops at the first that still
-     * isn't: the others depend on it. Returns true once everything is ready.
+     * isn't. Returns true once everything is ready.
      */
     public boolean look() {
         for (String name : open.keySet().toArray(String[]::new)) {
