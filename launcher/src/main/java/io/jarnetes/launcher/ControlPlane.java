@@ -65,14 +65,13 @@ public final class ControlPlane implements AutoCloseable {
     private final ServerTime time = new ServerTime();
     private @Nullable Snapshots snapshots;
 
-    /** Completes when every client can use the administrator's kubeconfig. */
-    private volatile CompletableFuture<Void> administration =
-            CompletableFuture.completedFuture(null);
+    private final AdministratorKey administratorKey;
 
     private ControlPlane(DataDirectory directory, CommandLines lines, UpOptions options) {
         this.directory = directory;
         this.lines = lines;
         this.options = options;
+        this.administratorKey = new AdministratorKey(pki(), pkiOptions(List.of()));
     }
 
     /**
@@ -174,24 +173,6 @@ public final class ControlPlane implements AutoCloseable {
                 lines.apiserverUrl());
     }
 
-    /**
-     * Gives the administrator an RSA key, which older Java clients need. Generating it takes longer
-     * than all other keys together, so this runs in the background.
-     */
-    private void replaceAdministratorKey() {
-        PkiDirectory pki = pki();
-        if (!pki.suitsEveryClient(Profiles.admin())) {
-            administration =
-                    CompletableFuture.runAsync(
-                            () ->
-                                    pki.renew(
-                                            pkiOptions(List.of()),
-                                            List.of(Profiles.admin()),
-                                            false),
-                            task -> Thread.ofPlatform().daemon().name("admin-key").start(task));
-        }
-    }
-
     private static boolean pointsTo(Path kubeconfig, String server) {
         try {
             return Files.readString(kubeconfig).contains("server: " + server + "\n");
@@ -245,7 +226,11 @@ public final class ControlPlane implements AutoCloseable {
         }
         if (awaitReady(progress, stop)) {
             directory.ready(EnvFile.text(this));
-            replaceAdministratorKey();
+            // The owner of a temporary control plane is waiting for the processors right now, and
+            // asks for the kubeconfig if it needs that.
+            if (!options.temporary()) {
+                administratorKey.replace();
+            }
         }
     }
 
@@ -296,10 +281,9 @@ public final class ControlPlane implements AutoCloseable {
         return lines.apiserverUrl();
     }
 
-    /** The administrator's kubeconfig. */
+    /** The administrator's kubeconfig, with a key that every client can read. */
     public Path kubeconfig() {
-        // Continues even if that failed: most clients don't need the RSA key.
-        administration.handle((done, failure) -> done).join();
+        administratorKey.replace().join();
         return pki().kubeconfig("admin");
     }
 
@@ -377,8 +361,7 @@ public final class ControlPlane implements AutoCloseable {
                 snapshots.close();
             }
         }
-        // Wait for this, so that nothing is written after the data directory has been released.
-        administration.handle((done, failure) -> done).join();
+        administratorKey.close();
         long end = System.nanoTime() + STOP_LIMIT.toNanos();
         // First all clients of the API server, at the same time; then the API server, then etcd's
         // members.

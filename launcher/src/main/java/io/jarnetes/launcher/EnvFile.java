@@ -10,7 +10,7 @@ final class EnvFile {
 
     static String text(ControlPlane cluster) {
         StringBuilder text = new StringBuilder();
-        line(text, "KUBECONFIG", cluster.kubeconfig().toString());
+        line(text, "KUBECONFIG", cluster.pki().kubeconfig("admin").toString());
         line(text, "ETCDCTL_API", "3");
         line(text, "ETCDCTL_ENDPOINTS", String.join(",", cluster.etcdEndpoints()));
         if (!cluster.insecureEtcd()) {

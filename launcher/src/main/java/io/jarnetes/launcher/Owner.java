@@ -82,11 +82,12 @@ final class Owner {
                     Duration by = duration(name);
                     cluster.join().advance(by);
                 }
+                case "kubeconfig" -> cluster.join().kubeconfig();
                 case "keep" -> kept = true;
                 default ->
                         throw new UserException(
                                 "unknown command; the commands are save NAME, reset NAME, advance"
-                                        + " DURATION and keep");
+                                        + " DURATION, kubeconfig and keep");
             }
             return "ok " + line;
         } catch (RuntimeException e) {

@@ -40,14 +40,16 @@ public final class JarnetesCluster implements AutoCloseable {
     private static final String START = "start";
 
     private final Path dir;
+    private final Path kubeconfig;
     private final ServerProcess server;
     private final KubernetesClient client;
 
     private JarnetesCluster(Path dir, ServerProcess server) {
         this.dir = dir;
         this.server = server;
+        this.kubeconfig = dir.resolve("pki/admin.kubeconfig");
         this.client =
-                new KubernetesClientBuilder().withConfig(AdminConfig.read(kubeconfig())).build();
+                new KubernetesClientBuilder().withConfig(AdminConfig.read(kubeconfig)).build();
     }
 
     /** Starts one member of etcd, the API server, all controllers and two nodes. */
@@ -120,7 +122,9 @@ public final class JarnetesCluster implements AutoCloseable {
      * Config.fromConfig(cluster.kubeconfig().toString())}, and kubectl with {@code --kubeconfig}.
      */
     public Path kubeconfig() {
-        return dir.resolve("pki/admin.kubeconfig");
+        // Older clients need an RSA key, which takes too long to make for every cluster.
+        server.command("kubeconfig", COMMAND_LIMIT);
+        return kubeconfig;
     }
 
     /** How to reach etcd. */

@@ -1,7 +1,8 @@
 package io.jarnetes.testing;
 
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Locale;
 import java.util.UUID;
@@ -31,23 +32,26 @@ record OwnNamespace(JarnetesCluster cluster, String name)
 
     private static OwnNamespace create(JarnetesCluster cluster, String title) {
         String name = name(title, UUID.randomUUID().toString().substring(0, RANDOM));
-        cluster.client()
-                .resource(
-                        new NamespaceBuilder()
-                                .withNewMetadata()
-                                .withName(name)
-                                .endMetadata()
-                                .build())
-                .create();
-        // Until the namespace has its ServiceAccount, Pods are refused.
-        cluster.awaitReady(
-                new ServiceAccountBuilder()
-                        .withNewMetadata()
-                        .withNamespace(name)
-                        .withName("default")
-                        .endMetadata()
-                        .build());
+        Namespace namespace = new Namespace();
+        namespace.setMetadata(metadata(name));
+        cluster.client().resource(namespace).create();
+        // Until the namespace has its ServiceAccount, Pods are refused. It is usually there by now,
+        // and
+        // then no watch is needed.
+        ServiceAccount account = new ServiceAccount();
+        account.setMetadata(metadata("default"));
+        account.getMetadata().setNamespace(name);
+        if (cluster.client().resource(account).get() == null) {
+            cluster.awaitReady(account);
+        }
         return new OwnNamespace(cluster, name);
+    }
+
+    /** Without Fabric8's builders, which are many more classes to load. */
+    private static ObjectMeta metadata(String name) {
+        ObjectMeta metadata = new ObjectMeta();
+        metadata.setName(name);
+        return metadata;
     }
 
     /**

@@ -292,6 +292,11 @@ class ClusterTest {
     }
 
     @Test
+    void theKubeconfigHasAKeyThatOlderClientsCanRead() {
+        assertThat(AdminConfig.read(cluster.kubeconfig()).getClientKeyAlgo()).isEqualTo("RSA");
+    }
+
+    @Test
     void errorsSayWhatIsMissing() {
         assertThatThrownBy(() -> cluster.reset("other"))
                 .isInstanceOf(JarnetesException.class)

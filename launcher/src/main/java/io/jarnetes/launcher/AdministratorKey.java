@@ -1,0 +1,58 @@
+package io.jarnetes.launcher;
+
+import io.jarnetes.pki.PkiDirectory;
+import io.jarnetes.pki.PkiOptions;
+import io.jarnetes.pki.Profiles;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the administrator an RSA key, which older Java clients need. Generating it takes longer
+ * than all other keys together, so a new control plane starts with an elliptic-curve key.
+ */
+final class AdministratorKey implements AutoCloseable {
+
+    private final PkiDirectory pki;
+    private final PkiOptions options;
+    private @Nullable CompletableFuture<Void> replaced;
+
+    AdministratorKey(PkiDirectory pki, PkiOptions options) {
+        this.pki = pki;
+        this.options = options;
+    }
+
+    /**
+     * Starts the replacement in the background, once. The result completes normally even if that
+     * fails, because most clients can use the first key.
+     */
+    synchronized CompletableFuture<Void> replace() {
+        if (replaced == null) {
+            replaced =
+                    CompletableFuture.runAsync(
+                                    this::renew,
+                                    task ->
+                                            Thread.ofPlatform()
+                                                    .daemon()
+                                                    .name("admin-key")
+                                                    .start(task))
+                            .exceptionally(failure -> null);
+        }
+        return replaced;
+    }
+
+    private void renew() {
+        if (!pki.suitsEveryClient(Profiles.admin())) {
+            pki.renew(options, List.of(Profiles.admin()), false);
+        }
+    }
+
+    /** After this nothing is written any more, so the data directory can be released. */
+    @Override
+    public synchronized void close() {
+        if (replaced == null) {
+            replaced = CompletableFuture.completedFuture(null);
+        }
+        replaced.join();
+    }
+}
