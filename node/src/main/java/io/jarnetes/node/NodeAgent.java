@@ -31,7 +31,7 @@ final class NodeAgent implements AutoCloseable {
 
     private static final int POD_WORKERS = 4;
 
-    /** Every node retries on its own; a hundred faster ones would slow the API server's start. */
+    /** Faster attempts would only slow an API server that is starting. */
     private static final Duration RETRY = Duration.ofMillis(200);
 
     /** How often a kubelet reports its whole status even if nothing has changed. */

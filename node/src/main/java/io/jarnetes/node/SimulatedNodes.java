@@ -7,6 +7,7 @@ import io.jarnetes.kubeclient.KubeConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +21,13 @@ public final class SimulatedNodes implements AutoCloseable {
 
     private static final int FIRST_NODES = 2;
 
-    /** After this time the other nodes start anyway: the first ones may have bad credentials. */
+    /**
+     * How many nodes register at a time. A thousand at once would keep the API server busy for so
+     * long that controller manager and scheduler could lose their leases.
+     */
+    private static final int STARTING_NODES = 16;
+
+    /** After this time further nodes start anyway: the earlier ones may have bad credentials. */
     private static final long HEAD_START_SECONDS = 10;
 
     private final List<NodeAgent> agents = new ArrayList<>();
@@ -31,7 +38,7 @@ public final class SimulatedNodes implements AutoCloseable {
     private SimulatedNodes() {}
 
     /**
-     * Starts all nodes in parallel and returns at once.
+     * Starts the nodes in the background and returns at once.
      *
      * @throws IOException if a node's credentials can't be used
      */
@@ -67,17 +74,28 @@ public final class SimulatedNodes implements AutoCloseable {
      */
     private void startAgents() {
         List<NodeAgent> first = agents.subList(0, Math.min(FIRST_NODES, agents.size()));
-        List<NodeAgent> others = agents.subList(first.size(), agents.size());
+        Iterator<NodeAgent> others = agents.listIterator(first.size());
         first.forEach(NodeAgent::start);
         CompletableFuture.anyOf(readiness(first))
                 .orTimeout(HEAD_START_SECONDS, TimeUnit.SECONDS)
-                .whenComplete((ready, late) -> startUnlessClosed(others));
+                .whenComplete((ready, late) -> {
+                    for (int i = 0; i < STARTING_NODES; i++) {
+                        startNext(others);
+                    }
+                });
     }
 
-    private synchronized void startUnlessClosed(List<NodeAgent> others) {
-        if (!closed) {
-            others.forEach(NodeAgent::start);
+    /** Starts a waiting node, and another one when that is ready. */
+    private synchronized void startNext(Iterator<NodeAgent> waiting) {
+        if (closed || !waiting.hasNext()) {
+            return;
         }
+        NodeAgent agent = waiting.next();
+        agent.start();
+        agent.ready()
+                .copy()
+                .orTimeout(HEAD_START_SECONDS, TimeUnit.SECONDS)
+                .whenCompleteAsync((ready, late) -> startNext(waiting));
     }
 
     private static CompletableFuture<?>[] readiness(List<NodeAgent> agents) {
