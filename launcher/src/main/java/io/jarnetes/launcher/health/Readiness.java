@@ -1,11 +1,14 @@
 package io.jarnetes.launcher.health;
 
+import io.jarnetes.kubeclient.StoppedException;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.components.CommandLines;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
@@ -16,11 +19,18 @@ import java.util.stream.IntStream;
  */
 public final class Readiness {
 
+    private static final String API_SERVER = "kube-apiserver";
+    private static final int CHECKS_AT_ONCE = 8;
+
     private final ApiProbe api;
     private final Progress progress;
     private final Map<String, Check> open = new LinkedHashMap<>();
 
-    private record Check(String detail, BooleanSupplier holds) {}
+    private record Check(String detail, BooleanSupplier holds) {
+        CompletableFuture<Boolean> ask() {
+            return CompletableFuture.supplyAsync(holds::getAsBoolean, Thread::startVirtualThread);
+        }
+    }
 
     public Readiness(
             ApiProbe api,
@@ -33,7 +43,7 @@ public final class Readiness {
         this.progress = progress;
         String url = lines.apiserverUrl();
         open.put("etcd", new Check(String.join(" ", lines.etcdEndpoints()), etcd::healthy));
-        open.put("kube-apiserver", new Check(url, () -> api.get("/readyz").isPresent()));
+        open.put(API_SERVER, new Check(url, () -> api.get("/readyz").isPresent()));
         open.put(
                 "kube-controller-manager",
                 new Check("holds its lease", () -> leads("kube-controller-manager", identity)));
@@ -43,8 +53,7 @@ public final class Readiness {
         IntStream.range(0, options.nodes())
                 .mapToObj(i -> "node-" + i)
                 .forEach(node -> open.put(node, new Check("Ready", () -> nodeReady(node))));
-        // Last, because it comes last. Right after it all other controllers start, and the API
-        // server is slow to answer for a moment.
+        // In a new cluster this is the last to become true.
         open.put(
                 "namespace default",
                 new Check(
@@ -53,27 +62,48 @@ public final class Readiness {
     }
 
     /**
-     * Checks the components that aren't ready yet, in order, and stops at the first that still
-     * isn't. Returns true once everything is ready.
+     * Checks the components that aren't ready yet and reports them in order, up to the first that
+     * still isn't. Returns true once everything is ready.
      */
     public boolean look() {
-        for (String name : open.keySet().toArray(String[]::new)) {
-            if (!look(name)) {
-                progress.waiting(name);
-                return false;
+        while (!open.isEmpty()) {
+            Map<String, CompletableFuture<Boolean>> answers = askNext();
+            for (Map.Entry<String, CompletableFuture<Boolean>> answer : answers.entrySet()) {
+                String name = answer.getKey();
+                if (!await(answer.getValue())) {
+                    answers.values().forEach(Readiness::await);
+                    progress.waiting(name);
+                    return false;
+                }
+                progress.up(name, Objects.requireNonNull(open.remove(name)).detail());
             }
         }
         return true;
     }
 
-    private boolean look(String name) {
-        Check check = Objects.requireNonNull(open.get(name));
-        if (!check.holds().getAsBoolean()) {
-            return false;
+    /**
+     * Starts the next checks. Everything else depends on etcd and the API server, so they are asked
+     * alone. The rest is asked together, because a server that has just started is busy, and takes
+     * long for each answer.
+     */
+    private Map<String, CompletableFuture<Boolean>> askNext() {
+        int count = open.containsKey(API_SERVER) ? 1 : CHECKS_AT_ONCE;
+        Map<String, CompletableFuture<Boolean>> answers = new LinkedHashMap<>();
+        open.entrySet().stream()
+                .limit(count)
+                .forEach(check -> answers.put(check.getKey(), check.getValue().ask()));
+        return answers;
+    }
+
+    private static boolean await(CompletableFuture<Boolean> answer) {
+        try {
+            return answer.get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StoppedException();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a check of readiness has failed", e.getCause());
         }
-        open.remove(name);
-        progress.up(name, check.detail());
-        return true;
     }
 
     /** The components that aren't ready, for the message after a time-out. */
