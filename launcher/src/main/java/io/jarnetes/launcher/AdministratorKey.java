@@ -47,7 +47,7 @@ final class AdministratorKey implements AutoCloseable {
         }
     }
 
-    /** After this nothing is written any more, so the data directory can be released. */
+    /** Waits for a running replacement, and prevents later ones from writing to the directory. */
     @Override
     public synchronized void close() {
         if (replaced == null) {

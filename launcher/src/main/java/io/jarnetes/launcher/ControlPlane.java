@@ -226,8 +226,8 @@ public final class ControlPlane implements AutoCloseable {
         }
         if (awaitReady(progress, stop)) {
             directory.ready(EnvFile.text(this));
-            // The owner of a temporary control plane is waiting for the processors right now, and
-            // asks for the kubeconfig if it needs that.
+            // A temporary control plane makes the key only when its kubeconfig is asked for, so
+            // that it doesn't take CPU time from the first test.
             if (!options.temporary()) {
                 administratorKey.replace();
             }

@@ -27,7 +27,7 @@ public final class SimulatedNodes implements AutoCloseable {
      */
     private static final int STARTING_NODES = 16;
 
-    /** After this time further nodes start anyway: the earlier ones may have bad credentials. */
+    /** How long a node that fails to register, say for bad credentials, may hold up the next. */
     private static final long HEAD_START_SECONDS = 10;
 
     private final List<NodeAgent> agents = new ArrayList<>();

@@ -35,9 +35,8 @@ record OwnNamespace(JarnetesCluster cluster, String name)
         Namespace namespace = new Namespace();
         namespace.setMetadata(metadata(name));
         cluster.client().resource(namespace).create();
-        // Until the namespace has its ServiceAccount, Pods are refused. It is usually there by now,
-        // and
-        // then no watch is needed.
+        // Until the namespace has its ServiceAccount, Pods are refused. The account usually exists
+        // by now, so a get saves the watch.
         ServiceAccount account = new ServiceAccount();
         account.setMetadata(metadata("default"));
         account.getMetadata().setNamespace(name);
@@ -47,7 +46,7 @@ record OwnNamespace(JarnetesCluster cluster, String name)
         return new OwnNamespace(cluster, name);
     }
 
-    /** Without Fabric8's builders, which are many more classes to load. */
+    /** Avoids Fabric8's builders, because loading their classes would delay the first test. */
     private static ObjectMeta metadata(String name) {
         ObjectMeta metadata = new ObjectMeta();
         metadata.setName(name);

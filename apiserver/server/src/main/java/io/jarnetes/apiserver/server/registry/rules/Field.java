@@ -119,7 +119,7 @@ public record Field(JsonNode value, String path, FieldErrors errors) {
         }
     }
 
-    /** Requires one of the values in a field that is a pointer upstream, where "" counts as set. */
+    /** Requires one of the values. An empty string counts as set, as in a pointer field of Go. */
     void givenOneOf(List<String> values) {
         if (set()) {
             supported(values);
