@@ -219,7 +219,7 @@ public final class ControllerManager implements AutoCloseable {
      *
      * <p>They are created one after the other on purpose. The first snapshot of a test's cluster
      * waits for the last one, and by then the controllers have made their first writes. If a
-     * snapshot lacked those, the controllers would repeat them after every reset.
+     * snapshot lacked those, the controllers would repeat them in every reset, and slow it down.
      */
     private void makeAccounts(ServiceAccountClients all) {
         Informer known = context.informer(Resource.SERVICE_ACCOUNTS);

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -145,6 +146,47 @@ class ClusterTest {
         assertThat(client.resource(held).get()).isNotNull();
         cluster.reset();
         assertThat(client.resource(held).get()).isNull();
+    }
+
+    /**
+     * The saved state has no ConfigMap of this name, and the controller insists on one. It is as if
+     * the state had been saved before the controller got to its work.
+     */
+    @Test
+    void aControllerThatRepeatsItsWriteDoesNotHoldUpAReset() {
+        ConfigMap wanted = settings("wanted", "x");
+        client.resource(wanted).create();
+        client.resource(settings("other", "x")).create();
+        Watcher<ConfigMap> controller =
+                new Watcher<>() {
+                    @Override
+                    public void eventReceived(Action action, ConfigMap item) {
+                        if (action == Action.DELETED) {
+                            client.resource(wanted).create();
+                        }
+                    }
+
+                    @Override
+                    public void onClose(WatcherException cause) {}
+                };
+        try (Watch watch = client.resource(wanted).watch(controller)) {
+            assertThat(watch).isNotNull();
+            cluster.reset();
+            assertThat(client.resource(settings("other", "")).get()).isNull();
+            client.resource(wanted)
+                    .waitUntilCondition(
+                            Objects::nonNull,
+                            JarnetesCluster.PATIENCE.toSeconds(),
+                            TimeUnit.SECONDS);
+        }
+    }
+
+    @Test
+    void theFirstSnapshotHasTheStatusOfFlowSchemas() {
+        cluster.reset();
+        assertThat(client.flowControl().v1().flowSchema().list().getItems())
+                .isNotEmpty()
+                .allSatisfy(schema -> assertThat(schema.getStatus().getConditions()).hasSize(1));
     }
 
     @Test

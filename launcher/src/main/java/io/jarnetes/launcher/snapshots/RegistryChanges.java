@@ -3,6 +3,7 @@ package io.jarnetes.launcher.snapshots;
 import io.jarnetes.etcd.client.EtcdException;
 import io.jarnetes.etcd.client.WatchListener;
 import io.jarnetes.launcher.text.UserException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +26,7 @@ final class RegistryChanges implements WatchListener {
     private final Condition heard = lock.newCondition();
     private long delivered;
     private long lastWrite;
+    private volatile String lastKey = "";
     private @Nullable EtcdException failure;
 
     /**
@@ -73,6 +75,11 @@ final class RegistryChanges implements WatchListener {
         }
     }
 
+    /** The key of the latest write, for a message. */
+    String lastKey() {
+        return lastKey;
+    }
+
     @Override
     public void onEvents(long revision, List<Event> events) {
         events.forEach(latecomers::show);
@@ -82,6 +89,7 @@ final class RegistryChanges implements WatchListener {
                 delivered = Math.max(delivered, event.kv().modRevision());
                 if (Restoration.covers(event.kv().key())) {
                     lastWrite = Math.max(lastWrite, event.kv().modRevision());
+                    lastKey = new String(event.kv().key(), StandardCharsets.UTF_8);
                 }
             }
             heard.signalAll();

@@ -82,6 +82,14 @@ final class Restoration {
         return steps.stream().map(Step::op).toList();
     }
 
+    /** The keys that the operations write. */
+    static List<String> keys(List<Op> operations) {
+        return operations.stream()
+                .map(op -> op instanceof Op.Put put ? put.key() : ((Op.Delete) op).key())
+                .map(Restoration::name)
+                .toList();
+    }
+
     private static Step put(String name, KeyValue kv, boolean keepLease) {
         Op op = new Op.Put(kv.key(), kv.value(), 0, false, false, keepLease);
         return new Step(-rank(name), name, op);

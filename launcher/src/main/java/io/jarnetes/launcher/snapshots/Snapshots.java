@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * watches see the changes.
  *
  * <p>Controllers, scheduler and nodes may still react to changes that a reset has undone. So the
- * reset continues until nobody has written for a moment, and undoes such reactions as well.
+ * reset continues until nobody has written for a moment, and undoes such reactions as well. Their
+ * reactions to the saved state itself stay ({@link Comebacks}).
  */
 public final class Snapshots implements AutoCloseable {
 
@@ -137,6 +138,7 @@ public final class Snapshots implements AutoCloseable {
                                                     + String.join(", ", saved.keySet())));
         }
         long end = System.nanoTime() + LIMIT.toNanos();
+        Comebacks comebacks = new Comebacks();
         boolean quiet = true;
         while (true) {
             long asked = System.nanoTime();
@@ -146,6 +148,10 @@ public final class Snapshots implements AutoCloseable {
                 return;
             }
             requireBefore(end);
+            if (comebacks.persistent(Restoration.keys(operations))) {
+                awaitQuiet(end);
+                return;
+            }
             long revision = now.header().revision();
             if (!operations.isEmpty()) {
                 latecomers.expect(
@@ -160,15 +166,25 @@ public final class Snapshots implements AutoCloseable {
         }
     }
 
+    private void awaitQuiet(long end) {
+        while (true) {
+            long asked = System.nanoTime();
+            if (quietAfter(read().header().revision(), asked)) {
+                return;
+            }
+            requireBefore(end);
+        }
+    }
+
     private boolean quietAfter(long revision, long asked) {
         return changes.quietAfter(revision, asked, watch::requestProgress, LIMIT);
     }
 
-    private static void requireBefore(long end) {
+    private void requireBefore(long end) {
         if (System.nanoTime() > end) {
             throw new UserException(
-                    "a client has kept writing objects for %d s; stop it first"
-                            .formatted(LIMIT.toSeconds()));
+                    "a client has kept writing objects for %d s, most recently %s; stop it first"
+                            .formatted(LIMIT.toSeconds(), changes.lastKey()));
         }
     }
 

@@ -129,6 +129,8 @@ public final class Bootstrap implements AutoCloseable {
                 Hooks.FLOW_CONTROL,
                 () -> {
                     flows.run();
+                    // Before readiness, so that a snapshot of a new cluster has the statuses.
+                    flows.statuses();
                     steps.afterwards("flow-control-status", LATER, () -> keep(flows));
                 });
         steps.loop(
