@@ -96,8 +96,9 @@ public final class Sockets {
                         runtime.loops(),
                         EpollSocketChannel.class,
                         EpollServerSocketChannel.class,
-                        runtime.commits())
-                : PeerLoops.nio(runtime.loops(), runtime.commits());
+                        runtime.commits(),
+                        runtime.local())
+                : PeerLoops.nio(runtime.loops(), runtime.commits(), runtime.local());
     }
 
     /** The address of a listen URL. Like upstream, allows IP addresses and localhost. */

@@ -2,6 +2,7 @@ package io.jarnetes.etcd.server.peer;
 
 import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.raft.message.Message;
+import io.jarnetes.etcd.server.net.LocalStreams;
 import io.jarnetes.etcd.server.net.PeerDialer;
 import io.jarnetes.etcd.server.peer.protocol.PeerHeaders;
 import io.jarnetes.etcd.server.peer.protocol.StreamDecoder;
@@ -204,7 +205,17 @@ final class StreamReader {
                     .addFirst(
                             new ReadTimeoutHandler(
                                     PeerDialer.READ_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
+            // Before the request, so that the writer finds it and no message overtakes another.
+            LocalStreams local = context.loops().local();
+            if (local != null) {
+                local.offer(opened, this::handedOver);
+            }
             opened.writeAndFlush(request(base));
+        }
+
+        private void handedOver(Message message, int bytes) {
+            context.metrics().receivedBytes(peer, bytes);
+            received(message);
         }
 
         @Override

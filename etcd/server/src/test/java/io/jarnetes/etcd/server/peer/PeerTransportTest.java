@@ -48,6 +48,7 @@ final class PeerTransportTest {
                 Eventually.until("200 entries", () -> texts(m).split(" ").length == 200);
                 assertThat(texts(m)).isEqualTo(texts(leader));
                 assertThat(m.transport().activePeers()).isEqualTo(2);
+                assertThat(m.lastFromSocket()).isTrue();
             }
             other.call(() -> {
                 other.node().readIndex("r1".getBytes(UTF_8));
@@ -63,8 +64,21 @@ final class PeerTransportTest {
     }
 
     @Test
-    void aLostMemberIsNoticedAndTheOthersContinue() throws Exception {
-        try (TestCluster cluster = new TestCluster(3, false)) {
+    void membersOfOneProcessHandEachOtherTheirMessages() throws Exception {
+        try (TestCluster cluster = TestCluster.local(3)) {
+            TestMember leader = cluster.awaitLeader();
+            Eventually.until("a leader for v1", () -> leader.propose("v1".getBytes(UTF_8)));
+            for (TestMember m : cluster.members()) {
+                Eventually.until("the entry", () -> texts(m).equals("v1"));
+                Eventually.until("a message without a socket", () -> !m.lastFromSocket());
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLostMemberIsNoticedAndTheOthersContinue(boolean local) throws Exception {
+        try (TestCluster cluster = local ? TestCluster.local(3) : new TestCluster(3, false)) {
             TestMember leader = cluster.awaitLeader();
             leader.close();
             cluster.members().remove(leader);

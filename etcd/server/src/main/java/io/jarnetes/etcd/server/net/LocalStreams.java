@@ -1,0 +1,44 @@
+package io.jarnetes.etcd.server.net;
+
+import io.jarnetes.etcd.raft.message.Message;
+import io.netty.channel.Channel;
+import java.net.SocketAddress;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The streams between members whose two ends are both in this process. Their writers hand raft's
+ * messages directly to their readers: encoding and encrypting heartbeats, and waking event loops
+ * for them, would be a third of what an idle control plane costs.
+ *
+ * <p>The connections are still made and authenticated, and carry their own heartbeats, so a member
+ * that is refused, stopped or cut off is noticed as always. An end is recognised by the addresses
+ * of its socket, so a stream through a proxy is an ordinary one.
+ */
+public final class LocalStreams {
+
+    /** Takes the messages of one stream, on the thread that sends them. */
+    public interface Reader {
+        /**
+         * @param bytes the size that the message would have on the wire, for metrics
+         */
+        void read(Message message, int bytes);
+    }
+
+    private record Ends(SocketAddress reader, SocketAddress writer) {}
+
+    private final Map<Ends, Reader> readers = new ConcurrentHashMap<>();
+
+    /** Offers the reading end of a connection, until that is closed. */
+    public void offer(Channel channel, Reader reader) {
+        Ends ends = new Ends(channel.localAddress(), channel.remoteAddress());
+        readers.put(ends, reader);
+        channel.closeFuture().addListener(closed -> readers.remove(ends, reader));
+    }
+
+    /** The reader at the other end of a writer's connection; null if it is somewhere else. */
+    public @Nullable Reader readerOf(Channel channel) {
+        return readers.get(new Ends(channel.remoteAddress(), channel.localAddress()));
+    }
+}
