@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.bootstrap;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.base.Rhythm;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import java.time.Duration;
@@ -80,13 +81,13 @@ final class Steps implements AutoCloseable {
                         }));
     }
 
-    /** Runs a step until it succeeds, and then repeats it regularly. */
+    /** Runs a step until it succeeds, and then repeats it in the {@link Rhythm} of its period. */
     void loop(String name, String hook, Duration period, Runnable task) {
         thread(
                 name,
                 () -> {
                     untilDone(name, hook, task);
-                    repeat(name, hook, () -> sleep(period), task);
+                    repeat(name, hook, () -> sleep(Rhythm.untilNext(period)), task);
                 });
     }
 

@@ -53,6 +53,7 @@ public final class Duties implements MemberEvents, AutoCloseable {
     private final Log log;
     private final List<Future<?>> timers = new ArrayList<>();
     private final AtomicBoolean syncing = new AtomicBoolean();
+    private final AtomicBoolean watchersDue = new AtomicBoolean();
     private ServerTime.@Nullable Following following;
     private volatile boolean closed;
 
@@ -78,7 +79,8 @@ public final class Duties implements MemberEvents, AutoCloseable {
         following = time.follow(unlessClosed("leases", this::leases));
         inRhythm("keys of API v2", LEASE_MILLIS, this::keysOfV2);
         inRhythm("versions", VERSION_MILLIS, versions::check);
-        inRhythm("watchers", WATCH_MILLIS, this::watchers);
+        // Watchers also fall behind without new entries, when a snapshot replaces the store.
+        inRhythm("watchers", LEASE_MILLIS, this::watchers);
         compactor
                 .intervalMillis()
                 .ifPresent(millis -> every("auto compaction", millis, compactor::check));
@@ -246,8 +248,38 @@ public final class Duties implements MemberEvents, AutoCloseable {
 
     private void watchers() {
         Mvcc mvcc = member.stores().mvcc();
-        if (mvcc.watcherCounts().slow() > 0 && syncing.compareAndSet(false, true)) {
+        if (mvcc.watcherCounts().slow() == 0) {
+            return;
+        }
+        if (syncing.compareAndSet(false, true)) {
             member.runtime().background().execute(supervisor.vital(this::sync));
+        }
+        watchersSoon();
+    }
+
+    @Override
+    public void applied() {
+        watchersSoon();
+    }
+
+    /** Looks after slow watchers often while there can be any, without waking an idle member. */
+    private void watchersSoon() {
+        if (closed || watchersDue.get() || watchersDue.getAndSet(true)) {
+            return;
+        }
+        Runnable round =
+                () -> {
+                    watchersDue.set(false);
+                    watchers();
+                };
+        later(unlessClosed("watchers", round), WATCH_MILLIS);
+    }
+
+    private void later(Runnable work, long millis) {
+        try {
+            loop.schedule(work, millis, TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException e) {
+            closed = true; // the event loops are closed, so the member has stopped
         }
     }
 
@@ -264,12 +296,7 @@ public final class Duties implements MemberEvents, AutoCloseable {
             syncing.set(false);
         }
         if (victims && !closed) {
-            member.runtime()
-                    .loops()
-                    .schedule(
-                            unlessClosed("watchers", this::watchers),
-                            VICTIM_MILLIS,
-                            TimeUnit.MILLISECONDS);
+            later(unlessClosed("watchers", this::watchers), VICTIM_MILLIS);
         }
     }
 

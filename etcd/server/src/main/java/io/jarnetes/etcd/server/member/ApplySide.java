@@ -212,6 +212,9 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
             raft.wake();
         }
         proposals.flush();
+        if (events != null) {
+            events.applied();
+        }
         if (System.nanoTime() - start > warningNanos) {
             metrics.slowApplies.inc();
         }

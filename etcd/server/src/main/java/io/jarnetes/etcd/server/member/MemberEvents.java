@@ -7,4 +7,7 @@ public interface MemberEvents {
 
     /** A watcher that begins in the past was added. */
     void watcherBehind();
+
+    /** Entries were applied, whose events some watchers may have had no room for. */
+    void applied();
 }

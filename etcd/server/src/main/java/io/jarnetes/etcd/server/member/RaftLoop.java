@@ -4,6 +4,7 @@ import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.server.driver.RaftDriver;
 import io.jarnetes.etcd.server.driver.ReadIndexer;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
@@ -31,6 +32,9 @@ final class RaftLoop {
     private volatile boolean stopped;
     private volatile boolean ended;
     private volatile long applied;
+
+    /** Whether the last task expects more input soon. Only for the raft thread. */
+    private boolean inputExpected;
 
     /**
      * @param warnNanos the delay from which a late loop is logged; the cause is a pause of the JVM
@@ -90,6 +94,15 @@ final class RaftLoop {
         }
     }
 
+    /**
+     * Called by a task: more input should arrive within a tick, so the loop needn't wake for the
+     * next tick alone. That tick then runs late, but before the input, so it has the same effect.
+     * Any later task takes this back.
+     */
+    void expectInput() {
+        inputExpected = true;
+    }
+
     /** Notes the applied index, which the next round uses. */
     void applied(long index) {
         applied = index;
@@ -129,7 +142,8 @@ final class RaftLoop {
             long nextTick = System.nanoTime() + tickNanos;
             while (!stopped) {
                 nextTick = round(nextTick);
-                rest(nextTick);
+                // Less than a whole tick, which would count as missed.
+                rest(inputExpected ? nextTick + tickNanos * 9 / 10 : nextTick);
             }
         } finally {
             end();
@@ -140,36 +154,44 @@ final class RaftLoop {
         // Reset this first: input that arrives from here on is either seen below or causes another
         // round.
         woken = false;
+        long next = inputExpected ? tickIfDue(nextTick) : nextTick;
+        inputExpected = false;
         Runnable task = inbox.poll();
         for (int i = 1; task != null; i++) {
+            inputExpected = false;
             task.run();
             task = i < MAX_TASKS_A_ROUND ? inbox.poll() : null;
         }
-        long next = nextTick;
-        long late = System.nanoTime() - nextTick;
-        if (late >= 0) {
-            // Missed ticks aren't caught up on, as with Go's ticker.
-            driver.tick();
-            reads.tick();
-            onTick.run();
-            next = late < tickNanos ? nextTick + tickNanos : System.nanoTime() + tickNanos;
-            if (late > warnNanos) {
-                log.warn(
-                        "raft loop was late; the process was paused, or the disk is slow",
-                        "late",
-                        java.time.Duration.ofNanos(late));
-            }
-        }
+        next = tickIfDue(next);
         driver.node().appliedTo(Math.max(applied, driver.node().applied()));
         reads.poll();
         driver.process();
         return next;
     }
 
-    private void rest(long nextTick) {
+    /** Returns the time of the next tick. */
+    private long tickIfDue(long due) {
+        long late = System.nanoTime() - due;
+        if (late < 0) {
+            return due;
+        }
+        driver.tick();
+        reads.tick();
+        onTick.run();
+        if (late > warnNanos) {
+            log.warn(
+                    "raft loop was late; the process was paused, or the disk is slow",
+                    "late",
+                    Duration.ofNanos(late));
+        }
+        // Missed ticks aren't caught up on, as with Go's ticker.
+        return late < tickNanos ? due + tickNanos : System.nanoTime() + tickNanos;
+    }
+
+    private void rest(long until) {
         sleeping = true;
         if (!woken && inbox.isEmpty() && !stopped) {
-            long nanos = nextTick - System.nanoTime();
+            long nanos = until - System.nanoTime();
             if (nanos > 0) {
                 LockSupport.parkNanos(this, nanos);
             }

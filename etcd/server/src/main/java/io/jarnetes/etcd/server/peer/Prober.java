@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.peer;
 
+import io.jarnetes.base.Rhythm;
 import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.server.net.PeerDialer;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * compare the clocks.
  */
 final class Prober {
-    private static final int INTERVAL_MILLIS = PeerDialer.READ_TIMEOUT_MILLIS - 1000;
+    private static final Duration INTERVAL =
+            Duration.ofMillis(PeerDialer.READ_TIMEOUT_MILLIS - 1000);
     private static final Duration MAX_CLOCK_DRIFT = Duration.ofSeconds(1);
     private static final Pattern NOW = Pattern.compile("\"Now\":\"([^\"]+)\"");
 
@@ -45,9 +47,10 @@ final class Prober {
                         .nextLoop()
                         .scheduleAtFixedRate(
                                 context.supervisor().periodic("probe", this::probe),
-                                INTERVAL_MILLIS,
-                                INTERVAL_MILLIS,
-                                TimeUnit.MILLISECONDS);
+                                // A peer that starts with this member needs a moment to listen.
+                                INTERVAL.plus(Rhythm.untilNext(INTERVAL)).toNanos(),
+                                INTERVAL.toNanos(),
+                                TimeUnit.NANOSECONDS);
     }
 
     void stop() {
