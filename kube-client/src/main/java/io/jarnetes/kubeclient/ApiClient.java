@@ -4,6 +4,7 @@ import io.jarnetes.base.tls.Followed;
 import io.jarnetes.base.tls.Pem;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.base.tls.TlsException;
+import io.jarnetes.kubeclient.http.ClientLoop;
 import io.jarnetes.kubeclient.http.ClientRequest;
 import io.jarnetes.kubeclient.http.ClientResponse;
 import io.jarnetes.kubeclient.http.HttpStream;
@@ -85,6 +86,12 @@ public final class ApiClient implements AutoCloseable {
      * @throws IOException if a certificate or key can't be used
      */
     public static ApiClient connect(KubeConfig config, String userAgent) throws IOException {
+        return connect(config, userAgent, new ClientLoop());
+    }
+
+    /** Makes a client that shares its network thread with others. */
+    public static ApiClient connect(KubeConfig config, String userAgent, ClientLoop loop)
+            throws IOException {
         Supplier<@Nullable SslContext> tls;
         Supplier<String> token;
         try {
@@ -94,7 +101,7 @@ public final class ApiClient implements AutoCloseable {
             throw new IOException("the credentials can't be used: " + e.getMessage(), e);
         }
         return new ApiClient(
-                new Transport(config.server(), CONNECT_TIMEOUT, tls),
+                new Transport(config.server(), CONNECT_TIMEOUT, tls, loop),
                 config.server(),
                 token,
                 userAgent,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.jarnetes.base.TestPorts;
+import io.jarnetes.kubeclient.http.ClientLoop;
 import io.jarnetes.kubeclient.http.ClientRequest;
 import io.jarnetes.kubeclient.http.ClientResponse;
 import io.jarnetes.kubeclient.http.HttpStream;
@@ -153,6 +154,23 @@ class TransportTest {
     }
 
     @Test
+    void aSharedLoopOutlivesAllButItsLastClient() throws Exception {
+        ClientLoop loop = new ClientLoop();
+        try (Http2Server server = new Http2Server(100)) {
+            SslContext tls = server.clientTls();
+            try (Transport staying = new Transport(server.url(), CONNECT, () -> tls, loop)) {
+                Transport leaving = new Transport(server.url(), CONNECT, () -> tls, loop);
+                HttpStream open = await(leaving.stream(get("/open")));
+                // A second close must not take the loop from the other client.
+                leaving.close();
+                leaving.close();
+                assertThatThrownBy(() -> open.body().read()).isInstanceOf(IOException.class);
+                assertThat(await(staying.send(get("/echo"))).status()).isEqualTo(200);
+            }
+        }
+    }
+
+    @Test
     void fallsBackToHttp1() throws Exception {
         HttpServer server =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -214,7 +232,8 @@ class TransportTest {
     void newCredentialsOpenANewConnection() throws Exception {
         try (Http2Server server = new Http2Server(10)) {
             AtomicReference<SslContext> credentials = new AtomicReference<>(server.clientTls());
-            try (Transport transport = new Transport(server.url(), CONNECT, credentials::get)) {
+            try (Transport transport =
+                    new Transport(server.url(), CONNECT, credentials::get, new ClientLoop())) {
                 ClientRequest request = ClientRequest.get("/echo", Map.of());
                 transport.send(request).get(10, TimeUnit.SECONDS);
                 transport.send(request).get(10, TimeUnit.SECONDS);

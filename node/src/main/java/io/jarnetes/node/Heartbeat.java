@@ -22,27 +22,31 @@ final class Heartbeat {
     private static final Duration PERIOD = Duration.ofSeconds(10);
 
     /**
-     * Nodes renew in this many groups, whose moments are also those of leader elections. One group
-     * would be a burst of a thousand writes in a large cluster.
+     * Nodes renew in up to this many groups, whose moments are also those of leader elections. One
+     * group would be a burst of a thousand writes in a large cluster.
      */
     private static final int GROUPS = 5;
 
+    /** Writes that arrive together are cheaper, so a group is filled before the next one. */
+    private static final int GROUP_SIZE = 100;
+
     private final ApiClient client;
     private final KubeObject node;
+    private final int group;
     private final Clock clock;
     private final Log log;
     private @Nullable KubeObject lease;
 
-    Heartbeat(ApiClient client, KubeObject node, Clock clock, Log log) {
+    Heartbeat(ApiClient client, KubeObject node, int index, Clock clock, Log log) {
         this.client = client;
         this.node = node;
+        this.group = index / GROUP_SIZE % GROUPS;
         this.clock = clock;
         this.log = log;
     }
 
     /** The time until this node's next beat. */
     Duration untilNext() {
-        int group = Math.floorMod(node.name().hashCode(), GROUPS);
         return Rhythm.untilNext(PERIOD, PERIOD.dividedBy(GROUPS).multipliedBy(group));
     }
 

@@ -9,6 +9,7 @@ import io.jarnetes.kubeclient.EventRecorder;
 import io.jarnetes.kubeclient.ReconcileLoop;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.StoppedException;
+import io.jarnetes.kubeclient.http.ClientLoop;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
@@ -57,14 +58,21 @@ final class NodeAgent implements AutoCloseable {
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final Thread thread;
 
-    NodeAgent(SimulatedNode node, String version, ServerTime time, Log log, Supervisor supervisor)
+    NodeAgent(
+            SimulatedNode node,
+            String version,
+            ClientLoop network,
+            ServerTime time,
+            Log log,
+            Supervisor supervisor)
             throws IOException {
         this.node = node;
         this.version = version;
         this.clock = time.clock();
         this.monotonic = time.monotonic();
         this.log = log.with("node", node.name());
-        this.client = ApiClient.connect(node.kubeconfig(), "kubelet/" + version + " (jarnetes)");
+        this.client =
+                ApiClient.connect(node.kubeconfig(), "kubelet/" + version + " (jarnetes)", network);
         this.events =
                 new EventRecorder(
                         client,
@@ -109,7 +117,7 @@ final class NodeAgent implements AutoCloseable {
             pods.handle(new PodHandler());
             pods.start();
             loop.start();
-            Heartbeat heartbeat = new Heartbeat(client, registered, clock, log);
+            Heartbeat heartbeat = new Heartbeat(client, registered, node.index(), clock, log);
             Instant reported = monotonic.instant();
             while (true) {
                 heartbeat.beat();

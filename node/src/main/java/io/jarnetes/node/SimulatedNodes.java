@@ -4,6 +4,7 @@ import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.KubeConfig;
+import io.jarnetes.kubeclient.http.ClientLoop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -46,10 +47,12 @@ public final class SimulatedNodes implements AutoCloseable {
             throws IOException {
         SimulatedNodes nodes = new SimulatedNodes();
         Supervisor supervisor = new Supervisor(log, failure -> nodes.fatal(failure, log));
+        ClientLoop network = new ClientLoop();
         try {
             for (SimulatedNodesConfig.SimulatedNode node : config.nodes()) {
                 nodes.agents.add(
-                        new NodeAgent(node, config.kubeletVersion(), time, log, supervisor));
+                        new NodeAgent(
+                                node, config.kubeletVersion(), network, time, log, supervisor));
             }
         } catch (IOException e) {
             nodes.close();

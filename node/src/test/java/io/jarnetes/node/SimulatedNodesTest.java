@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,6 +114,16 @@ class SimulatedNodesTest {
         assertThat(lease.number(0, "spec", "leaseDurationSeconds")).isEqualTo(40);
         assertThat(Trees.text(lease.at("metadata", "ownerReferences").path(0), "uid"))
                 .isEqualTo(node.uid());
+    }
+
+    @Test
+    void nodesBeyondThoseThatStartTogetherRegisterToo() {
+        String[] names = IntStream.range(0, 50).mapToObj(i -> "n" + i).toArray(String[]::new);
+        SimulatedNodes nodes = start(names);
+        Eventually.until("the nodes to be ready", () -> nodes.ready().isDone());
+        assertThat(store.list(Resource.NODES, ""))
+                .extracting(KubeObject::name)
+                .containsExactlyInAnyOrder(names);
     }
 
     /** An existing node keeps its labels and the transition times of its conditions. */

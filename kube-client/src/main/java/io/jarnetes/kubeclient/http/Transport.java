@@ -9,18 +9,10 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -30,7 +22,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +38,7 @@ public final class Transport implements AutoCloseable {
     private final String authority;
     private final String base;
     private final Supplier<@Nullable SslContext> tls;
-    private final EventLoopGroup loops;
+    private final ClientLoop shared;
     private final EventLoop loop;
     private final Bootstrap bootstrap;
 
@@ -67,14 +58,18 @@ public final class Transport implements AutoCloseable {
      * @param tls null for http; must offer {@code h2} and {@code http/1.1} by ALPN
      */
     public Transport(String server, @Nullable SslContext tls, Duration connectLimit) {
-        this(server, connectLimit, () -> tls);
+        this(server, connectLimit, () -> tls, new ClientLoop());
     }
 
     /**
      * @param tls called for each request; if it returns another context than before, the
      *     credentials have changed
      */
-    public Transport(String server, Duration connectLimit, Supplier<@Nullable SslContext> tls) {
+    public Transport(
+            String server,
+            Duration connectLimit,
+            Supplier<@Nullable SslContext> tls,
+            ClientLoop shared) {
         URI url = URI.create(server);
         boolean secure = "https".equals(url.getScheme());
         String name = String.valueOf(url.getHost());
@@ -83,17 +78,10 @@ public final class Transport implements AutoCloseable {
         this.authority = url.getRawAuthority();
         this.base = url.getRawPath() == null ? "" : url.getRawPath();
         this.tls = secure ? tls : () -> null;
-        boolean epoll = Epoll.isAvailable();
-        this.loops =
-                new MultiThreadIoEventLoopGroup(
-                        1,
-                        new DefaultThreadFactory("kube-client", true),
-                        epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
-        this.loop = loops.next();
+        this.shared = shared;
+        this.loop = shared.acquire();
         this.bootstrap =
-                new Bootstrap()
-                        .group(loop)
-                        .channel(epoll ? EpollSocketChannel.class : NioSocketChannel.class)
+                ClientLoop.bootstrap(loop)
                         .option(ChannelOption.TCP_NODELAY, true)
                         .option(
                                 ChannelOption.CONNECT_TIMEOUT_MILLIS,
@@ -198,7 +186,7 @@ public final class Transport implements AutoCloseable {
     }
 
     private void connect() {
-        if (dialled != null) {
+        if (dialled != null || closed) {
             return;
         }
         ChannelFuture future = bootstrap.connect(host, port);
@@ -297,12 +285,18 @@ public final class Transport implements AutoCloseable {
     public void close() {
         try {
             loop.execute(() -> {
+                if (closed) {
+                    return;
+                }
                 closed = true;
                 // Fail the requests here: the event loop may end before the channels could do it.
                 IOException cause = new IOException("the client is closed");
                 List.copyOf(connections).forEach(each -> each.end(cause));
                 proceed();
-                loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+                if (dialled != null) {
+                    dialled.close();
+                }
+                shared.release();
             });
         } catch (RejectedExecutionException e) {
             // It was closed before.

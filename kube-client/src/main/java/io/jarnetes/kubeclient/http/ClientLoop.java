@@ -1,0 +1,53 @@
+package io.jarnetes.kubeclient.http;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The network thread of one or more clients. It runs while at least one of them is open. Simulated
+ * nodes share one, so that a thousand of them don't need a thousand threads.
+ */
+public final class ClientLoop {
+
+    private @Nullable EventLoopGroup group;
+    private int users;
+
+    /** Counts another user, who must call {@link #release} once. */
+    synchronized EventLoop acquire() {
+        if (group == null) {
+            group =
+                    new MultiThreadIoEventLoopGroup(
+                            1,
+                            new DefaultThreadFactory("kube-client", true),
+                            Epoll.isAvailable()
+                                    ? EpollIoHandler.newFactory()
+                                    : NioIoHandler.newFactory());
+        }
+        users++;
+        return group.next();
+    }
+
+    synchronized void release() {
+        if (--users == 0 && group != null) {
+            group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+            group = null;
+        }
+    }
+
+    /** A bootstrap with the kind of socket that fits an acquired loop. */
+    static Bootstrap bootstrap(EventLoop loop) {
+        return new Bootstrap()
+                .group(loop)
+                .channel(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class);
+    }
+}
