@@ -1,11 +1,14 @@
 package io.jarnetes.testing;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,10 +66,17 @@ class ExtensionTest {
     @Test
     void theClusterOfTheFirstFailureIsKept() throws Exception {
         SEEN.clear();
-        run(FailingCase.class)
-                .execute()
-                .testEvents()
-                .assertStatistics(events -> events.succeeded(0).failed(2));
+        PrintStream err = System.err;
+        ByteArrayOutputStream told = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(told, true, UTF_8));
+        try {
+            run(FailingCase.class)
+                    .execute()
+                    .testEvents()
+                    .assertStatistics(events -> events.succeeded(0).failed(2));
+        } finally {
+            System.setErr(err);
+        }
         List<Path> kept = seen("kubeconfig").stream().map(Path::of).filter(Files::exists).toList();
         assertThat(kept).hasSize(1);
         Path dir = kept.get(0).resolve("../..").normalize();
@@ -77,6 +87,9 @@ class ExtensionTest {
                         .findFirst()
                         .orElseThrow();
         ProcessHandle server = ProcessHandle.of(Long.parseLong(process)).orElseThrow();
+        assertThat(told.toString(UTF_8))
+                .containsOnlyOnce("(Path) failed. The cluster is still there.")
+                .contains("kill " + process);
         assertThat(server.destroy()).isTrue();
         server.onExit().join();
         assertThat(dir).doesNotExist();
