@@ -13,6 +13,7 @@ import java.util.Map;
 /**
  * A node with its pods and their sums. Immutable: changes return a new one.
  *
+ * @param cordoned whether spec.unschedulable is set
  * @param withAffinity its pods that have affinity terms about other pods
  * @param byController how many of its pods each controller has, by UID, without terminating ones
  * @param requested the sum of its pods' requests
@@ -23,6 +24,7 @@ public record NodeInfo(
         Node node,
         Map<String, String> labels,
         Resources allocatable,
+        boolean cordoned,
         List<Taint> taints,
         Map<String, Long> images,
         List<PodInfo> pods,
@@ -51,6 +53,7 @@ public record NodeInfo(
                 node,
                 node.labels(),
                 Resources.of(node.allocatable()),
+                node.unschedulable(),
                 node.taints(),
                 images(node),
                 List.copyOf(pods),
@@ -83,6 +86,7 @@ public record NodeInfo(
                 node,
                 labels,
                 allocatable,
+                cordoned,
                 taints,
                 images,
                 plus(pods, pod),
@@ -106,6 +110,7 @@ public record NodeInfo(
                 node,
                 labels,
                 allocatable,
+                cordoned,
                 taints,
                 images,
                 minus(pods, pod),
@@ -146,11 +151,6 @@ public record NodeInfo(
 
     public String name() {
         return node.name();
-    }
-
-    /** Whether spec.unschedulable is set, which means that the node is cordoned. */
-    public boolean cordoned() {
-        return node.unschedulable();
     }
 
     /** Whether all of these host ports are free. */
