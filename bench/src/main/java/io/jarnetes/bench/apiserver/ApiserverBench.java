@@ -31,6 +31,9 @@ public final class ApiserverBench {
 
     private static final int ROUNDS = 3;
 
+    /** A round of requests takes about a second, so a short disturbance can spoil one. */
+    private static final int REQUEST_ROUNDS = 5;
+
     /**
      * The number of creations in a round. Creating the objects for the lists has already warmed up
      * the compilers.
@@ -124,12 +127,18 @@ public final class ApiserverBench {
     }
 
     private void requests(List<Side> sides) throws IOException, InterruptedException {
-        rounds("create.configmap", configMaps("requests"), CREATIONS, sides);
-        rounds("create.custom", customResources("requests"), CREATIONS, sides);
-        rounds("create.pod", pods("requests"), CREATIONS, sides);
-        rounds("get.configmap", get(collection("lists", "configmaps/settings-")), READS, sides);
-        rounds("get.custom", get(customCollection("lists") + "/settings-"), READS, sides);
-        rounds("get.pod", get(collection("lists", "pods/web-")), READS, sides);
+        rounds(
+                CREATIONS,
+                sides,
+                new Kind("create.configmap", configMaps("requests")),
+                new Kind("create.custom", customResources("requests")),
+                new Kind("create.pod", pods("requests")));
+        rounds(
+                READS,
+                sides,
+                new Kind("get.configmap", get(collection("lists", "configmaps/settings-"))),
+                new Kind("get.custom", get(customCollection("lists") + "/settings-")),
+                new Kind("get.pod", get(collection("lists", "pods/web-"))));
         for (String verb : List.of("apiserver.create.", "apiserver.get.")) {
             figures.addQuotient(
                     verb + "custom.cost",
@@ -139,20 +148,34 @@ public final class ApiserverBench {
         }
     }
 
-    private void rounds(String name, ApiRequests.Form form, int count, List<Side> sides)
+    /** A kind of request, with the name of its figures. */
+    private record Kind(String name, ApiRequests.Form form) {}
+
+    /**
+     * Kinds take turns as servers do, because they are compared with each other, too, and the speed
+     * of a machine drifts.
+     */
+    private void rounds(int count, List<Side> sides, Kind... kinds)
             throws IOException, InterruptedException {
-        for (int round = 0; round <= ROUNDS; round++) {
+        for (int round = 0; round <= REQUEST_ROUNDS; round++) {
             for (Side side : sides) {
-                try (ApiRequests clients = new ApiRequests(side.server)) {
-                    Sample sample =
-                            clients.run(form, (long) round * count, count, side.server::cpuMicros);
-                    if (round > 0) {
-                        String figure = "apiserver." + name;
-                        figures.add(figure + ".rate", "/s", side.our, sample.rate());
-                        figures.add(figure + ".p99", "ms", side.our, sample.p99());
-                        figures.add(figure + ".cpu", "µs per request", side.our, sample.cpu());
-                    }
+                for (Kind kind : kinds) {
+                    round(kind, round, count, side);
                 }
+            }
+        }
+    }
+
+    private void round(Kind kind, int round, int count, Side side)
+            throws IOException, InterruptedException {
+        try (ApiRequests clients = new ApiRequests(side.server)) {
+            Sample sample =
+                    clients.run(kind.form, (long) round * count, count, side.server::cpuMicros);
+            if (round > 0) {
+                String figure = "apiserver." + kind.name;
+                figures.add(figure + ".rate", "/s", side.our, sample.rate());
+                figures.add(figure + ".p99", "ms", side.our, sample.p99());
+                figures.add(figure + ".cpu", "µs per request", side.our, sample.cpu());
             }
         }
     }
