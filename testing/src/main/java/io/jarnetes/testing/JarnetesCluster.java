@@ -43,6 +43,7 @@ public final class JarnetesCluster implements AutoCloseable {
     private final Path kubeconfig;
     private final ServerProcess server;
     private final KubernetesClient client;
+    private volatile boolean closed;
 
     private JarnetesCluster(Path dir, ServerProcess server) {
         this.dir = dir;
@@ -123,7 +124,9 @@ public final class JarnetesCluster implements AutoCloseable {
      */
     public Path kubeconfig() {
         // Older clients need an RSA key, which takes too long to make for every cluster.
-        server.command("kubeconfig", COMMAND_LIMIT);
+        if (!closed) {
+            server.command("kubeconfig", COMMAND_LIMIT);
+        }
         return kubeconfig;
     }
 
@@ -258,6 +261,7 @@ public final class JarnetesCluster implements AutoCloseable {
     /** Stops everything and removes its data. */
     @Override
     public void close() {
+        closed = true;
         client.close();
         server.close();
     }
