@@ -320,7 +320,7 @@ public final class Bootstrap {
 
     private BootState join() {
         List<String> others = othersUrls(config.name());
-        RemoteCluster.Found found = remote.find(others);
+        RemoteCluster.Found found = remote.findWith(config.cluster().initial().size(), others);
         if (found == null) {
             throw new BootException(
                     "cannot fetch cluster info from peer urls: none of "

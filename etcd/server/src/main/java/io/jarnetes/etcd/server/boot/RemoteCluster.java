@@ -16,6 +16,24 @@ public interface RemoteCluster {
     /** Asks these peers in turn; null if none answers. */
     @Nullable Found find(List<String> peerUrls);
 
+    /**
+     * Like {@link #find}, but prefers a peer that knows so many members. Right after {@code member
+     * add}, only the peer that answered it is sure to have applied it.
+     */
+    default @Nullable Found findWith(int members, List<String> peerUrls) {
+        Found first = find(peerUrls);
+        if (first == null || first.members().size() == members) {
+            return first;
+        }
+        for (String url : peerUrls) {
+            Found other = find(List.of(url));
+            if (other != null && other.members().size() == members) {
+                return other;
+            }
+        }
+        return first;
+    }
+
     /** The versions of those peers that answer, as {@code cluster version, server version}. */
     List<Versions> versions(List<String> peerUrls);
 
