@@ -165,7 +165,7 @@ class TransportTest {
                 leaving.close();
                 leaving.close();
                 assertThatThrownBy(() -> open.body().read()).isInstanceOf(IOException.class);
-                assertThat(await(staying.send(get("/echo"))).status()).isEqualTo(200);
+                assertThat(await(staying.send(get("/echo"))).code()).isEqualTo(200);
             }
         }
     }
