@@ -173,11 +173,15 @@ public final class NodeLifecycleController {
         }
     }
 
-    /** All nodes, with this one in its present state. */
+    /**
+     * All nodes in their latest known state. The given one is newer than the informer's after our
+     * own write, but older if the node has changed since the worker read it.
+     */
     private List<Node> current(Node node) {
+        boolean ahead = !nodes.reached(node.resourceVersion());
         return nodes.list().stream()
                 .map(Node::new)
-                .map(other -> other.name().equals(node.name()) ? node : other)
+                .map(other -> ahead && other.name().equals(node.name()) ? node : other)
                 .toList();
     }
 
