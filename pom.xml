@@ -86,6 +86,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <argLine/>
     <!-- Most tests end before a better compiler pays; whole simulations don't. -->
+    <test.logging>logging</test.logging>
     <test.tiers>1</test.tiers>
 
     <archunit.version>1.5.0</archunit.version>
@@ -456,7 +457,7 @@
               <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
               <!-- The tests of testing and of the examples have no logger, and needn't be told so. -->
               <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
-              <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/hack/lib/logging.properties</java.util.logging.config.file>
+              <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/hack/lib/${test.logging}.properties</java.util.logging.config.file>
             </systemPropertyVariables>
           </configuration>
         </plugin>

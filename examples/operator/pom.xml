@@ -13,6 +13,7 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
+    <test.logging>logging-fabric8</test.logging>
   </properties>
 
   <dependencies>
