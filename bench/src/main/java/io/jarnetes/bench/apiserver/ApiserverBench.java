@@ -152,8 +152,8 @@ public final class ApiserverBench {
     private record Kind(String name, ApiRequests.Form form) {}
 
     /**
-     * Kinds take turns as servers do, because they are compared with each other, too, and the speed
-     * of a machine drifts.
+     * Alternates between the kinds in every round. The machine's speed drifts, which would distort
+     * their ratios if each kind were measured in one block.
      */
     private void rounds(int count, List<Side> sides, Kind... kinds)
             throws IOException, InterruptedException {

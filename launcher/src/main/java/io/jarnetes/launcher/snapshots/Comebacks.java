@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Counts how often one reset has undone the same object, to tell two kinds of late writes apart.
+ * Detects objects that a controller writes again each time a reset undoes them.
  *
  * <p>A controller that still reacts to something that was undone stops as soon as it sees the
  * reset. One that reacts to the saved state itself, because that was saved before it had finished,

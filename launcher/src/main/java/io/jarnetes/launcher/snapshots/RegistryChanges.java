@@ -75,7 +75,7 @@ final class RegistryChanges implements WatchListener {
         }
     }
 
-    /** The key of the latest write, for a message. */
+    /** The key that was written last, for error messages. */
     String lastKey() {
         return lastKey;
     }

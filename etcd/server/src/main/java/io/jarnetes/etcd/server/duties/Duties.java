@@ -79,7 +79,7 @@ public final class Duties implements MemberEvents, AutoCloseable {
         following = time.follow(unlessClosed("leases", this::leases));
         inRhythm("keys of API v2", LEASE_MILLIS, this::keysOfV2);
         inRhythm("versions", VERSION_MILLIS, versions::check);
-        // Watchers also fall behind without new entries, when a snapshot replaces the store.
+        // Installing a snapshot applies no entries, but can leave watchers behind.
         inRhythm("watchers", LEASE_MILLIS, this::watchers);
         compactor
                 .intervalMillis()
@@ -262,7 +262,7 @@ public final class Duties implements MemberEvents, AutoCloseable {
         watchersSoon();
     }
 
-    /** Looks after slow watchers often while there can be any, without waking an idle member. */
+    /** Schedules one check for slow watchers, unless one is already pending. */
     private void watchersSoon() {
         if (closed || watchersDue.get() || watchersDue.getAndSet(true)) {
             return;

@@ -8,6 +8,6 @@ public interface MemberEvents {
     /** A watcher that begins in the past was added. */
     void watcherBehind();
 
-    /** Entries were applied, whose events some watchers may have had no room for. */
+    /** Entries were applied, so watchers with full buffers may have fallen behind. */
     void applied();
 }

@@ -95,9 +95,8 @@ final class RaftLoop {
     }
 
     /**
-     * Called by a task: more input should arrive within a tick, so the loop needn't wake for the
-     * next tick alone. That tick then runs late, but before the input, so it has the same effect.
-     * Any later task takes this back.
+     * Lets the loop sleep past its next tick, because the calling task expects more input soon. The
+     * late tick runs before that input, so the order stays the same. The next task cancels this.
      */
     void expectInput() {
         inputExpected = true;

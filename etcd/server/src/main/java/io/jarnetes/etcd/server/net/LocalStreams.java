@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The streams between members whose two ends are both in this process. Their writers hand raft's
- * messages directly to their readers: encoding and encrypting heartbeats, and waking event loops
- * for them, would be a third of what an idle control plane costs.
+ * messages directly to their readers. Sending them over TLS instead takes about a third of an idle
+ * control plane's CPU time.
  *
  * <p>The connections are still made and authenticated, and carry their own heartbeats, so a member
  * that is refused, stopped or cut off is noticed as always. An end is recognised by the addresses
@@ -30,7 +30,7 @@ public final class LocalStreams {
 
     private final Map<Ends, Reader> readers = new ConcurrentHashMap<>();
 
-    /** Offers the reading end of a connection, until that is closed. */
+    /** Registers a connection's reader until the connection closes. */
     public void offer(Channel channel, Reader reader) {
         Ends ends = new Ends(channel.localAddress(), channel.remoteAddress());
         readers.put(ends, reader);
