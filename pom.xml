@@ -86,8 +86,9 @@
     <maven.compiler.release>25</maven.compiler.release>
     <argLine/>
     <!-- Most tests end before a better compiler pays; whole simulations don't. -->
-    <test.logging>logging</test.logging>
     <test.tiers>1</test.tiers>
+    <!-- The file in hack/lib that configures java.util.logging in tests. -->
+    <test.logging>logging</test.logging>
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
