@@ -3,19 +3,23 @@ package io.jarnetes.etcd.server.member;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.etcd.raft.message.Entry;
 import io.jarnetes.etcd.raft.message.Snapshot;
-import io.jarnetes.etcd.storage.backend.Backend;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The apply thread. It takes entries, snapshots and tasks in the order in which they came. */
+/**
+ * The apply thread. It takes entries, snapshots and tasks in the order in which they came. While it
+ * has nothing to do, the raft thread may stand in for it; the handler never runs on both at once.
+ */
 final class ApplyLoop {
     private static final long IDLE_MILLIS = 1_000;
 
-    /** Does the work of the loop, on the apply thread. */
+    /** Does the work of the loop, one piece at a time. */
     interface Handler {
         void entries(List<Entry> entries);
 
@@ -24,7 +28,11 @@ final class ApplyLoop {
         /** Called after each piece of work, and when there was none for a while. */
         void settle();
 
-        Backend backend();
+        /** Whether changes wait for their commit. */
+        boolean uncommitted();
+
+        /** Whether the raft thread may apply these entries itself. */
+        boolean suitsRaftThread(List<Entry> entries);
     }
 
     private final Handler handler;
@@ -33,8 +41,17 @@ final class ApplyLoop {
     private final long commitMillis;
     private volatile boolean ended;
 
-    /** Whether all work from before the stop is done. Only for the apply thread. */
+    /** The tasks that are in the queue, or were taken from it and haven't ended. */
+    private final AtomicInteger unfinished = new AtomicInteger();
+
+    /** Held while the handler runs. Guards the two fields below. */
+    private final ReentrantLock working = new ReentrantLock();
+
+    /** Whether all work from before the stop is done. */
     private boolean finished;
+
+    /** Whether the apply thread will wake by itself in time for the next commit. */
+    private boolean watchesCommit;
 
     /**
      * @param commitMillis how long a change may wait for its commit
@@ -49,8 +66,31 @@ final class ApplyLoop {
         thread.start();
     }
 
+    /** Takes committed entries from the raft thread. */
     void entries(List<Entry> entries) {
-        execute(() -> handler.entries(entries));
+        if (!appliedAtOnce(entries)) {
+            execute(() -> handler.entries(entries));
+        }
+    }
+
+    /**
+     * Applies entries on the calling thread if nothing else is waiting. Waking the apply thread
+     * takes a tenth of the time of a write.
+     */
+    private boolean appliedAtOnce(List<Entry> entries) {
+        if (unfinished.get() > 0 || !working.tryLock()) {
+            return false;
+        }
+        try {
+            if (!watchesCommit || !handler.suitsRaftThread(entries)) {
+                return false;
+            }
+            handler.entries(entries);
+            handler.settle();
+            return true;
+        } finally {
+            working.unlock();
+        }
     }
 
     void snapshot(Snapshot snapshot) {
@@ -62,6 +102,7 @@ final class ApplyLoop {
      * if somebody waits for its result.
      */
     void execute(Runnable task) {
+        unfinished.incrementAndGet();
         queue.add(task);
         if (ended) {
             Question.refuseAll(queue);
@@ -100,13 +141,7 @@ final class ApplyLoop {
     private void run() {
         try {
             while (!finished) {
-                Runnable work = next();
-                if (work != null) {
-                    work.run();
-                }
-                if (!finished) {
-                    handler.settle();
-                }
+                work(queue.poll(watchesCommit ? commitMillis : IDLE_MILLIS, TimeUnit.MILLISECONDS));
             }
         } catch (InterruptedException e) {
             throw new IllegalStateException("the apply thread was interrupted", e);
@@ -115,12 +150,21 @@ final class ApplyLoop {
         }
     }
 
-    private @Nullable Runnable next() throws InterruptedException {
-        Runnable work = queue.poll();
-        if (work == null) {
-            long wait = handler.backend().pending() > 0 ? commitMillis : IDLE_MILLIS;
-            work = queue.poll(wait, TimeUnit.MILLISECONDS);
+    private void work(@Nullable Runnable task) {
+        working.lock();
+        try {
+            // Stays false if the task fails or ends the loop, so that nothing more is applied.
+            watchesCommit = false;
+            if (task != null) {
+                task.run();
+                unfinished.decrementAndGet();
+            }
+            if (!finished) {
+                handler.settle();
+                watchesCommit = handler.uncommitted();
+            }
+        } finally {
+            working.unlock();
         }
-        return work;
     }
 }

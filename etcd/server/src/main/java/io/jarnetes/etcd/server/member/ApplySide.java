@@ -189,8 +189,21 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
     }
 
     @Override
-    public Backend backend() {
-        return stores.backend();
+    public boolean uncommitted() {
+        return stores.backend().pending() > 0;
+    }
+
+    /**
+     * Only a lone write of a lone member. An entry can take long, and peers would miss the raft
+     * thread meanwhile. A batch means that more writes are on their way, whose sync can overlap
+     * with it. A change of the configuration waits for the raft thread.
+     */
+    @Override
+    public boolean suitsRaftThread(List<Entry> entries) {
+        ConfState members = applier.confState();
+        return entries.size() == 1
+                && entries.getFirst().type() == EntryType.NORMAL
+                && members.voters().size() + members.learners().size() == 1;
     }
 
     @Override
