@@ -16,6 +16,11 @@ import org.jspecify.annotations.Nullable;
 record View(SortedSnapshot<StoredObject> objects, SortedSnapshot<Broken> broken, long revision) {
 
     /**
+     * The revision of an etcd that nobody has written to, so a new cluster needn't read anything.
+     */
+    private static final long FIRST_REVISION = 1;
+
+    /**
      * A value that isn't an object; people write such ones with {@code etcdctl put}.
      *
      * @param why names the key
@@ -30,6 +35,9 @@ record View(SortedSnapshot<StoredObject> objects, SortedSnapshot<Broken> broken,
      * @throws StorageException EXPIRED if that revision has been compacted
      */
     static View load(EtcdKv kv, String prefix, ObjectDecoder decoder, long at) {
+        if (at == FIRST_REVISION) {
+            return new View(SortedSnapshot.empty(), SortedSnapshot.empty(), at);
+        }
         Loading loading = new Loading(decoder);
         long revision = kv.scan(prefix, EtcdKv.prefixEnd(prefix), at, loading);
         return new View(loading.objects, loading.broken, revision);
