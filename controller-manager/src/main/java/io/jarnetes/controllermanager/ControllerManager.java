@@ -41,6 +41,7 @@ public final class ControllerManager implements AutoCloseable {
     private static final String USER_AGENT = NAME + "/" + ComponentFlags.VERSION + " (jarnetes)";
 
     private static final Duration FIRST_LIMIT = Duration.ofSeconds(2);
+    private static final Duration FIRST_ROUND_LIMIT = Duration.ofSeconds(5);
 
     private final ControllerManagerConfig config;
     private final Log log;
@@ -217,33 +218,37 @@ public final class ControllerManager implements AutoCloseable {
     /**
      * As upstream, creates all accounts, even those whose controllers have nothing to do yet.
      *
-     * <p>They are created one after the other on purpose. The first snapshot of a test's cluster
-     * waits for the last one, and by then the controllers have made their first writes. If a
-     * snapshot lacked those, the controllers would repeat them in every reset, and slow it down.
+     * <p>The first snapshot of a test's cluster waits for these accounts, so they come after the
+     * controllers' first writes. If a snapshot lacked those, the controllers would repeat them in
+     * every reset, and slow it down.
      */
     private void makeAccounts(ServiceAccountClients all) {
         Informer known = context.informer(Resource.SERVICE_ACCOUNTS);
         try {
             known.awaitSynced();
-        } catch (StoppedException e) {
+            context.awaitFirstRound(FIRST_ROUND_LIMIT);
+        } catch (InterruptedException | StoppedException e) {
             return;
         }
         for (String account : Catalog.accounts()) {
-            if (known.get(ServiceAccountClients.NAMESPACE, account).isPresent()) {
-                continue;
+            if (known.get(ServiceAccountClients.NAMESPACE, account).isEmpty()) {
+                Thread.ofVirtual().start(supervisor.vital(() -> makeAccount(all, account)));
             }
-            try {
-                all.create(account);
-            } catch (ApiException e) {
-                log.warn(
-                        "Can't create a controller's service account",
-                        "account",
-                        account,
-                        "err",
-                        e.getMessage());
-            } catch (StoppedException e) {
-                return;
-            }
+        }
+    }
+
+    private void makeAccount(ServiceAccountClients all, String account) {
+        try {
+            all.create(account);
+        } catch (ApiException e) {
+            log.warn(
+                    "Can't create a controller's service account",
+                    "account",
+                    account,
+                    "err",
+                    e.getMessage());
+        } catch (StoppedException e) {
+            // The next start creates it.
         }
     }
 

@@ -70,6 +70,11 @@ public final class ReconcileLoop<K> implements AutoCloseable {
         queue.addAfter(key, delay);
     }
 
+    /** See {@link WorkQueue#awaitIdle}. */
+    public boolean awaitIdle(Duration limit) throws InterruptedException {
+        return queue.awaitIdle(limit);
+    }
+
     private void work() {
         try {
             for (K key = queue.take(); key != null; key = queue.take()) {

@@ -36,6 +36,26 @@ class WorkQueueTest {
     }
 
     @Test
+    void theQueueIsIdleOnlyAfterTheLastTry() throws InterruptedException {
+        queue.addAfter("periodic", Duration.ofMinutes(1));
+        assertThat(queue.awaitIdle(Duration.ZERO)).isTrue();
+        queue.add("a");
+        assertThat(queue.awaitIdle(Duration.ZERO)).isFalse();
+        assertThat(queue.take()).isEqualTo("a");
+        assertThat(queue.awaitIdle(Duration.ZERO)).isFalse();
+        queue.addRateLimited("a");
+        queue.done("a");
+        assertThat(queue.awaitIdle(Duration.ZERO)).isFalse();
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
+        assertThat(queue.take()).isEqualTo("a");
+        Thread.startVirtualThread(() -> {
+            queue.forget("a");
+            queue.done("a");
+        });
+        assertThat(queue.awaitIdle(Duration.ofMinutes(1))).isTrue();
+    }
+
+    @Test
     void failuresAreRetriedWithGrowingDelays() throws InterruptedException {
         for (int i = 0; i < 3; i++) {
             queue.addRateLimited("a");

@@ -10,8 +10,11 @@ import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubeclient.informers.Informers;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -31,6 +34,7 @@ public final class ControllerContext implements AutoCloseable {
     private final Log log;
     private final Supervisor supervisor;
     private final List<EventRecorder> recorders = new ArrayList<>();
+    private final List<ReconcileLoop<?>> loops = new CopyOnWriteArrayList<>();
 
     /**
      * @param clients gives the client of a service account
@@ -102,12 +106,29 @@ public final class ControllerContext implements AutoCloseable {
      */
     public <K> ReconcileLoop<K> loop(
             String name, int workers, ReconcileLoop.Reconciler<K> reconciler) {
-        return new ReconcileLoop<>(name, workers, time, log, supervisor, reconciler);
+        ReconcileLoop<K> loop =
+                new ReconcileLoop<>(name, workers, time, log, supervisor, reconciler);
+        loops.add(loop);
+        return loop;
     }
 
     public <K> ReconcileLoop<K> loop(
             String name, Tunable<Integer> workers, ReconcileLoop.Reconciler<K> reconciler) {
         return loop(name, settings.get(workers), reconciler);
+    }
+
+    /**
+     * Waits, at most for the limit, until each controller has dealt with the objects that it found
+     * at its start.
+     */
+    public void awaitFirstRound(Duration limit) throws InterruptedException {
+        long end = System.nanoTime() + limit.toNanos();
+        for (Informer informer : informers.all()) {
+            informer.awaitSynced(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+        }
+        for (ReconcileLoop<?> loop : loops) {
+            loop.awaitIdle(Duration.ofNanos(end - System.nanoTime()));
+        }
     }
 
     public Settings settings() {

@@ -33,9 +33,10 @@ public final class GarbageCollector implements Controller {
     private static final Duration SYNC_PERIOD = Duration.ofSeconds(30);
 
     /**
-     * Waits a little, because a fresh cluster starts faster if the other controllers list first.
+     * Waits a little: a new cluster has nothing to collect, and following every resource costs a
+     * tenth of its start.
      */
-    private static final Duration FIRST_SYNC = Duration.ofMillis(700);
+    private static final Duration FIRST_SYNC = Duration.ofMillis(1500);
 
     /**
      * How many new resources are followed in one round. The built-in ones come first: where there

@@ -60,6 +60,11 @@ public final class Informers implements AutoCloseable {
                         r -> Informer.ofMetadata(client, r, r.path(), log, supervisor).start());
     }
 
+    /** The informers of whole objects that were requested so far. */
+    public synchronized List<Informer> all() {
+        return List.copyOf(informers.values());
+    }
+
     /** Ends the informers of a resource that is no longer served. */
     public synchronized void forget(Resource resource) {
         for (Map<Resource, Informer> each : List.of(informers, metadata)) {

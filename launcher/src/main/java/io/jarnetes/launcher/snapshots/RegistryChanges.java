@@ -5,7 +5,10 @@ import io.jarnetes.etcd.client.WatchListener;
 import io.jarnetes.launcher.text.UserException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -24,6 +27,7 @@ final class RegistryChanges implements WatchListener {
     private final Latecomers latecomers;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition heard = lock.newCondition();
+    private final Set<String> awaited = new HashSet<>();
     private long delivered;
     private long lastWrite;
     private volatile String lastKey = "";
@@ -68,11 +72,38 @@ final class RegistryChanges implements WatchListener {
             }
             return lastWrite <= revision;
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new UserException("interrupted while waiting for etcd", e);
+            throw interrupted(e);
         } finally {
             lock.unlock();
         }
+    }
+
+    /**
+     * Names keys that don't exist yet, for {@link #awaitExpected}. Call it before the watch starts.
+     */
+    void expect(Collection<String> keys) {
+        awaited.addAll(keys);
+    }
+
+    /** Waits until all expected keys have been written. Keys that miss the limit are given up. */
+    void awaitExpected(Duration limit) {
+        lock.lock();
+        try {
+            long left = limit.toNanos();
+            while (!awaited.isEmpty() && failure == null && left > 0) {
+                left = heard.awaitNanos(left);
+            }
+            awaited.clear();
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private static UserException interrupted(InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return new UserException("interrupted while waiting for etcd", e);
     }
 
     /** The key that was written last, for error messages. */
@@ -90,6 +121,7 @@ final class RegistryChanges implements WatchListener {
                 if (Restoration.covers(event.kv().key())) {
                     lastWrite = Math.max(lastWrite, event.kv().modRevision());
                     lastKey = new String(event.kv().key(), StandardCharsets.UTF_8);
+                    awaited.remove(lastKey);
                 }
             }
             heard.signalAll();

@@ -20,11 +20,11 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,12 +80,21 @@ public final class Snapshots implements AutoCloseable {
                         loops);
         latecomers = new Latecomers(client.kv()::txn);
         changes = new RegistryChanges(latecomers);
+        OpResult.Range accounts = read(ACCOUNTS);
+        changes.expect(missingAccounts(accounts.kvs()));
         watch =
                 client.watch()
                         .start(
                                 WatchOptions.prefix(Keys.utf8(Restoration.PREFIX))
-                                        .from(read().header().revision() + 1),
+                                        .from(accounts.header().revision() + 1),
                                 changes);
+    }
+
+    private static Set<String> missingAccounts(List<KeyValue> present) {
+        Set<String> keys = new HashSet<>();
+        ControllerManager.accountNames().forEach(name -> keys.add(ACCOUNTS + name));
+        present.forEach(kv -> keys.remove(new String(kv.key(), StandardCharsets.UTF_8)));
+        return keys;
     }
 
     /**
@@ -95,29 +104,9 @@ public final class Snapshots implements AutoCloseable {
      */
     public synchronized void save(String name) {
         long end = System.nanoTime() + LIMIT.toNanos();
-        long patience = System.nanoTime() + ACCOUNTS_LIMIT.toNanos();
-        while (true) {
-            long asked = System.nanoTime();
-            OpResult.Range now = read();
-            long revision = now.header().revision();
-            boolean whole =
-                    !saved.isEmpty() || hasAccounts(now.kvs()) || System.nanoTime() - patience > 0;
-            if (quietAfter(revision, asked) && whole) {
-                saved.put(name, new Snapshot(now.kvs(), ObjectIds.in(now.kvs()), revision));
-                return;
-            }
-            requireBefore(end);
-        }
-    }
-
-    private static boolean hasAccounts(List<KeyValue> kvs) {
-        Set<String> keys =
-                kvs.stream()
-                        .map(kv -> new String(kv.key(), StandardCharsets.UTF_8))
-                        .filter(key -> key.startsWith(ACCOUNTS))
-                        .collect(Collectors.toSet());
-        return ControllerManager.accountNames().stream()
-                .allMatch(name -> keys.contains(ACCOUNTS + name));
+        changes.awaitExpected(ACCOUNTS_LIMIT);
+        OpResult.Range now = quietState(end);
+        saved.put(name, new Snapshot(now.kvs(), ObjectIds.in(now.kvs()), now.header().revision()));
     }
 
     /**
@@ -142,14 +131,14 @@ public final class Snapshots implements AutoCloseable {
         boolean quiet = true;
         while (true) {
             long asked = System.nanoTime();
-            OpResult.Range now = read();
+            OpResult.Range now = read(Restoration.PREFIX);
             List<Op> operations = Restoration.operations(then.kvs(), now.kvs());
             if (operations.isEmpty() && quiet) {
                 return;
             }
             requireBefore(end);
             if (comebacks.persistent(Restoration.keys(operations))) {
-                awaitQuiet(end);
+                quietState(end);
                 return;
             }
             long revision = now.header().revision();
@@ -166,11 +155,13 @@ public final class Snapshots implements AutoCloseable {
         }
     }
 
-    private void awaitQuiet(long end) {
+    /** Reads the state until nobody has changed it for a moment. */
+    private OpResult.Range quietState(long end) {
         while (true) {
             long asked = System.nanoTime();
-            if (quietAfter(read().header().revision(), asked)) {
-                return;
+            OpResult.Range now = read(Restoration.PREFIX);
+            if (quietAfter(now.header().revision(), asked)) {
+                return now;
             }
             requireBefore(end);
         }
@@ -188,9 +179,8 @@ public final class Snapshots implements AutoCloseable {
         }
     }
 
-    private OpResult.Range read() {
-        return EtcdClient.await(
-                client.kv().range(RangeOptions.prefix(Keys.utf8(Restoration.PREFIX))));
+    private OpResult.Range read(String prefix) {
+        return EtcdClient.await(client.kv().range(RangeOptions.prefix(Keys.utf8(prefix))));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.jarnetes.launcher.snapshots;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.base.Eventually;
 import io.jarnetes.etcd.client.EtcdException;
 import io.jarnetes.etcd.client.WatchListener.Event;
 import io.jarnetes.etcd.client.kv.KeyValue;
@@ -44,6 +45,18 @@ class RegistryChangesTest {
     void leasesThatAreRenewedDoNotCount() {
         written("leases/kube-system/kube-scheduler", 7);
         assertThat(quietAfter(6, () -> {})).isTrue();
+    }
+
+    @Test
+    void expectedKeysAreAwaitedUntilTheLastOneIsWritten() throws InterruptedException {
+        changes.expect(List.of("/registry/a", "/registry/b"));
+        written("a", 2);
+        Thread waiting = Thread.startVirtualThread(() -> changes.awaitExpected(Duration.ofDays(1)));
+        Eventually.until(
+                "it waits for the second key",
+                () -> waiting.getState() == Thread.State.TIMED_WAITING);
+        written("b", 3);
+        assertThat(waiting.join(LIMIT)).isTrue();
     }
 
     @Test
