@@ -79,7 +79,8 @@ public final class JarnetesCluster implements AutoCloseable {
         JarnetesCluster cluster = connect(dir, ServerProcess.start(command, START_LIMIT));
         // A client's first request loads a thousand classes, which needn't wait for the server. The
         // client repeats the request until the server listens; its answer doesn't matter.
-        CompletableFuture.runAsync(cluster.client::getKubernetesVersion);
+        CompletableFuture.runAsync(
+                () -> cluster.client.resource(OwnNamespace.defaultAccount("default")).get());
         try {
             cluster.server.awaitReady(START_LIMIT);
             settings.load().forEach(location -> Manifests.load(cluster.client, location, PATIENCE));
@@ -96,8 +97,10 @@ public final class JarnetesCluster implements AutoCloseable {
      * before the control plane has created its keys, and those that read and write objects.
      */
     private static void loadClient() {
-        try (KubernetesClient unused =
-                new KubernetesClientBuilder().withConfig(Config.empty()).build()) {
+        Config nowhere = Config.empty();
+        // It never connects, so it needn't read the certificates of public authorities.
+        nowhere.setTrustCerts(true);
+        try (KubernetesClient unused = new KubernetesClientBuilder().withConfig(nowhere).build()) {
             KubernetesSerialization json = unused.getKubernetesSerialization();
             json.unmarshal(json.asJson(new Namespace()), Namespace.class);
         }

@@ -18,6 +18,7 @@ record OwnNamespace(JarnetesCluster cluster, String name)
     private static final int LONGEST_TITLE = 50;
 
     private static final int RANDOM = 8;
+    private static final int GETS = 10;
 
     /** The namespace in the store, or a new one. */
     static String of(JarnetesCluster cluster, Store store, ExtensionContext context) {
@@ -35,15 +36,30 @@ record OwnNamespace(JarnetesCluster cluster, String name)
         Namespace namespace = new Namespace();
         namespace.setMetadata(metadata(name));
         cluster.client().resource(namespace).create();
-        // Until the namespace has its ServiceAccount, Pods are refused. The account usually exists
-        // by now, so a get saves the watch.
+        awaitAccount(cluster, name);
+        return new OwnNamespace(cluster, name);
+    }
+
+    /**
+     * Until a namespace has its ServiceAccount, Pods are refused. The account comes within
+     * milliseconds, so a few gets are faster than a watch, above all in a new JVM.
+     */
+    private static void awaitAccount(JarnetesCluster cluster, String namespace) {
+        ServiceAccount account = defaultAccount(namespace);
+        for (int i = 0; i < GETS; i++) {
+            if (cluster.client().resource(account).get() != null) {
+                return;
+            }
+        }
+        cluster.awaitReady(account);
+    }
+
+    /** Names the ServiceAccount that every namespace gets. */
+    static ServiceAccount defaultAccount(String namespace) {
         ServiceAccount account = new ServiceAccount();
         account.setMetadata(metadata("default"));
-        account.getMetadata().setNamespace(name);
-        if (cluster.client().resource(account).get() == null) {
-            cluster.awaitReady(account);
-        }
-        return new OwnNamespace(cluster, name);
+        account.getMetadata().setNamespace(namespace);
+        return account;
     }
 
     /** Avoids Fabric8's builders, because loading their classes would delay the first test. */
