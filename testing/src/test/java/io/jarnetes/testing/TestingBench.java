@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.logging.LogManager;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -36,6 +37,9 @@ final class TestingBench {
     /** The figures that the tests report, in order. */
     private static final List<String> FIGURES = new ArrayList<>();
 
+    /** When the first test had what it asked for. */
+    private static final CompletableFuture<Instant> READY = new CompletableFuture<>();
+
     private TestingBench() {}
 
     /**
@@ -52,6 +56,11 @@ final class TestingBench {
                         .allEvents();
         events.failed().assertThatEvents().isEmpty();
         FIGURES.forEach(System.out::println);
+        // The first event is the start of JUnit's engine, before it has loaded any extension.
+        Instant engine = events.list().get(0).getTimestamp();
+        Instant jvm = Instant.ofEpochMilli(ManagementFactory.getRuntimeMXBean().getStartTime());
+        System.out.println(line("first", Duration.between(engine, READY.join())));
+        System.out.println(line("first.jvm", Duration.between(jvm, READY.join())));
         List<Event> deployments =
                 events.filter(event -> isTest(event) && id(event).contains("deployment"))
                         .filter(event -> event.getType() != EventType.DYNAMIC_TEST_REGISTERED)
@@ -84,12 +93,6 @@ final class TestingBench {
         return String.format(Locale.ROOT, "%s %.1f", figure, took.toNanos() / 1e6);
     }
 
-    /** Records the time since the JVM was started. */
-    private static void ready() {
-        long started = ManagementFactory.getRuntimeMXBean().getStartTime();
-        FIGURES.add(line("first", Duration.between(Instant.ofEpochMilli(started), Instant.now())));
-    }
-
     private static void measureReset(KubernetesClient client, String namespace, Runnable reset) {
         for (int i = 0; i < OBJECTS; i++) {
             client.resource(
@@ -113,7 +116,7 @@ final class TestingBench {
         @Test
         @Order(1)
         void first(KubernetesClient client, @TestNamespace String namespace) {
-            ready();
+            READY.complete(Instant.now());
         }
 
         @RepeatedTest(ROUNDS)
@@ -144,7 +147,7 @@ final class TestingBench {
         @Order(1)
         void first() {
             client.configMaps().inNamespace("default").list();
-            ready();
+            READY.complete(Instant.now());
         }
 
         @RepeatedTest(ROUNDS)
