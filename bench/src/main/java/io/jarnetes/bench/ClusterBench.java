@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
  * {@code hack/bench cluster}: measures clusters of one and of three members from a client's view.
  */
 final class ClusterBench {
-    private static final int ROUNDS = 3;
-    private static final long RAMP_MILLIS = 500;
-    private static final long MEASURE_MILLIS = 2_000;
+    private static final int ROUNDS = 5;
+    private static final long RAMP_MILLIS = 300;
+    private static final long MEASURE_MILLIS = 1_500;
     private static final long WARM_MILLIS = 8_000;
 
     /** Both sides handle this many puts before memory is measured. */
