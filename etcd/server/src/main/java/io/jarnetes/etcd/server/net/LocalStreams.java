@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * messages directly to their readers. Sending them over TLS instead takes about a third of an idle
  * control plane's CPU time.
  *
- * <p>The connections are still made and authenticated, and carry their own heartbeats, so a member
- * that is refused, stopped or cut off is noticed as always. An end is recognised by the addresses
- * of its socket, so a stream through a proxy is an ordinary one.
+ * <p>The connections are still made and authenticated, so a member that is refused or stopped is
+ * noticed as always. They need no heartbeats: one end can't vanish without closing. An end is
+ * recognised by the addresses of its socket, so a stream through a proxy is an ordinary one.
  */
 public final class LocalStreams {
 
@@ -24,6 +24,9 @@ public final class LocalStreams {
          * @param bytes the size that the message would have on the wire, for metrics
          */
         void read(Message message, int bytes);
+
+        /** The writer has found this reader, so the connection will be silent from now on. */
+        void found();
     }
 
     private record Ends(SocketAddress reader, SocketAddress writer) {}
@@ -37,8 +40,12 @@ public final class LocalStreams {
         channel.closeFuture().addListener(closed -> readers.remove(ends, reader));
     }
 
-    /** The reader at the other end of a writer's connection; null if it is somewhere else. */
-    public @Nullable Reader readerOf(Channel channel) {
-        return readers.get(new Ends(channel.remoteAddress(), channel.localAddress()));
+    /** Takes the reader at the other end of a writer's connection; null if it is somewhere else. */
+    public @Nullable Reader take(Channel channel) {
+        Reader reader = readers.get(new Ends(channel.remoteAddress(), channel.localAddress()));
+        if (reader != null) {
+            reader.found();
+        }
+        return reader;
     }
 }

@@ -170,9 +170,11 @@ final class StreamReader {
     }
 
     /** Handles one connection: the response's headers, then the stream. */
-    private final class Incoming extends ChannelInboundHandlerAdapter {
+    private final class Incoming extends ChannelInboundHandlerAdapter
+            implements LocalStreams.Reader {
         private final URI base;
         private final StreamDecoder decoder = type.decoder(context.config().memberId(), peer);
+        private volatile boolean handedOver;
         private @Nullable ByteBuf rest;
         private int refusedStatus;
         private String theirCluster = "";
@@ -201,19 +203,38 @@ final class StreamReader {
                 opened.close();
                 return;
             }
-            opened.pipeline()
-                    .addFirst(
-                            new ReadTimeoutHandler(
-                                    PeerDialer.READ_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
+            opened.pipeline().addFirst(new Silence());
             // Before the request, so that the writer finds it and no message overtakes another.
             LocalStreams local = context.loops().local();
             if (local != null) {
-                local.offer(opened, this::handedOver);
+                local.offer(opened, this);
             }
             opened.writeAndFlush(request(base));
         }
 
-        private void handedOver(Message message, int bytes) {
+        /** Closes a connection that has been silent for too long, unless it is meant to be. */
+        private final class Silence extends ReadTimeoutHandler {
+            Silence() {
+                super(PeerDialer.READ_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+            }
+
+            @Override
+            protected void readTimedOut(ChannelHandlerContext ctx) throws Exception {
+                if (handedOver) {
+                    ctx.pipeline().remove(this);
+                } else {
+                    super.readTimedOut(ctx);
+                }
+            }
+        }
+
+        @Override
+        public void found() {
+            handedOver = true;
+        }
+
+        @Override
+        public void read(Message message, int bytes) {
             context.metrics().receivedBytes(peer, bytes);
             received(message);
         }

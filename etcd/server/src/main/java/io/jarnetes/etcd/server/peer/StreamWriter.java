@@ -124,15 +124,17 @@ final class StreamWriter {
         Connection(Channel channel) {
             this.channel = channel;
             LocalStreams local = context.loops().local();
-            this.reader = local == null ? null : local.readerOf(channel);
+            this.reader = local == null ? null : local.take(channel);
         }
 
         void begin() {
-            heartbeats =
-                    Rhythm.schedule(
-                            channel.eventLoop(),
-                            Duration.ofMillis(HEARTBEAT_MILLIS),
-                            context.supervisor().periodic("heartbeat", this::heartbeat));
+            if (reader == null) {
+                heartbeats =
+                        Rhythm.schedule(
+                                channel.eventLoop(),
+                                Duration.ofMillis(HEARTBEAT_MILLIS),
+                                context.supervisor().periodic("heartbeat", this::heartbeat));
+            }
             channel.closeFuture().addListener(f -> closed());
         }
 

@@ -14,6 +14,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.net.Socket;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -72,6 +73,27 @@ final class PeerTransportTest {
                 Eventually.until("the entry", () -> texts(m).equals("v1"));
                 Eventually.until("a message without a socket", () -> !m.lastFromSocket());
             }
+        }
+    }
+
+    @Test
+    void theSilentConnectionsOfOneProcessOutliveTheReadTimeout() throws Exception {
+        try (TestCluster cluster = TestCluster.local(2)) {
+            TestMember leader = cluster.awaitLeader();
+            long other =
+                    cluster.members().stream()
+                            .filter(m -> m != leader)
+                            .findFirst()
+                            .orElseThrow()
+                            .self()
+                            .id();
+            Duration longer = Duration.ofMillis(PeerDialer.READ_TIMEOUT_MILLIS + 1000);
+            Eventually.until(
+                    "a connection that lasts",
+                    () -> {
+                        Duration active = leader.transport().activeFor(other);
+                        return active != null && active.compareTo(longer) > 0;
+                    });
         }
     }
 
