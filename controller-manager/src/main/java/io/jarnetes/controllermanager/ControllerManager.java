@@ -41,7 +41,6 @@ public final class ControllerManager implements AutoCloseable {
     private static final String USER_AGENT = NAME + "/" + ComponentFlags.VERSION + " (jarnetes)";
 
     private static final Duration FIRST_LIMIT = Duration.ofSeconds(2);
-    private static final Duration FIRST_ROUND_LIMIT = Duration.ofSeconds(5);
 
     private final ControllerManagerConfig config;
     private final Log log;
@@ -194,7 +193,8 @@ public final class ControllerManager implements AutoCloseable {
             }
         }
         if (accounts != null) {
-            Thread.ofVirtual().start(supervisor.vital(() -> makeAccounts(accounts)));
+            Informer known = context.informer(Resource.SERVICE_ACCOUNTS);
+            context.afterFirstRound(() -> makeAccounts(accounts, known));
         }
     }
 
@@ -222,14 +222,7 @@ public final class ControllerManager implements AutoCloseable {
      * controllers' first writes. If a snapshot lacked those, the controllers would repeat them in
      * every reset, and slow it down.
      */
-    private void makeAccounts(ServiceAccountClients all) {
-        Informer known = context.informer(Resource.SERVICE_ACCOUNTS);
-        try {
-            known.awaitSynced();
-            context.awaitFirstRound(FIRST_ROUND_LIMIT);
-        } catch (InterruptedException | StoppedException e) {
-            return;
-        }
+    private void makeAccounts(ServiceAccountClients all, Informer known) {
         for (String account : Catalog.accounts()) {
             if (known.get(ServiceAccountClients.NAMESPACE, account).isEmpty()) {
                 Thread.ofVirtual().start(supervisor.vital(() -> makeAccount(all, account)));

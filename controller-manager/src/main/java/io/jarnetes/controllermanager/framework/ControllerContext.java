@@ -7,6 +7,7 @@ import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.EventRecorder;
 import io.jarnetes.kubeclient.ReconcileLoop;
 import io.jarnetes.kubeclient.Resource;
+import io.jarnetes.kubeclient.StoppedException;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubeclient.informers.Informers;
 import java.time.Clock;
@@ -23,6 +24,8 @@ import java.util.function.Function;
  * service account.
  */
 public final class ControllerContext implements AutoCloseable {
+
+    private static final Duration FIRST_ROUND_LIMIT = Duration.ofSeconds(5);
 
     private final Function<String, ApiClient> clients;
     private final ApiClient manager;
@@ -118,11 +121,25 @@ public final class ControllerContext implements AutoCloseable {
     }
 
     /**
-     * Waits, at most for the limit, until each controller has dealt with the objects that it found
-     * at its start.
+     * Runs work that can wait, on a thread of its own, once each controller has dealt with the
+     * objects that it found at its start. If one of them stays busy, the work begins anyway.
      */
-    public void awaitFirstRound(Duration limit) throws InterruptedException {
-        long end = System.nanoTime() + limit.toNanos();
+    public void afterFirstRound(Runnable work) {
+        Thread.ofVirtual()
+                .name("first-round")
+                .start(
+                        supervisor.vital(() -> {
+                            try {
+                                awaitFirstRound();
+                            } catch (InterruptedException | StoppedException e) {
+                                return;
+                            }
+                            work.run();
+                        }));
+    }
+
+    private void awaitFirstRound() throws InterruptedException {
+        long end = System.nanoTime() + FIRST_ROUND_LIMIT.toNanos();
         for (Informer informer : informers.all()) {
             informer.awaitSynced(end - System.nanoTime(), TimeUnit.NANOSECONDS);
         }

@@ -33,10 +33,10 @@ public final class GarbageCollector implements Controller {
     private static final Duration SYNC_PERIOD = Duration.ofSeconds(30);
 
     /**
-     * Waits a little: a new cluster has nothing to collect, and following every resource costs a
-     * tenth of its start.
+     * The time from the other controllers' first round until this one begins. A new cluster has
+     * nothing to collect, and following every resource would make its start a tenth longer.
      */
-    private static final Duration FIRST_SYNC = Duration.ofMillis(1500);
+    private static final Duration FIRST_SYNC = Duration.ofSeconds(1);
 
     /**
      * How many new resources are followed in one round. The built-in ones come first: where there
@@ -82,7 +82,7 @@ public final class GarbageCollector implements Controller {
         garbage.checks.start();
         garbage.orphans.start();
         garbage.resources.start();
-        garbage.resources.addAfter(SYNC, FIRST_SYNC);
+        context.afterFirstRound(() -> garbage.resources.addAfter(SYNC, FIRST_SYNC));
         return garbage;
     }
 
