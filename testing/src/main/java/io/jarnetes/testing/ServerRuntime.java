@@ -16,12 +16,17 @@ record ServerRuntime(Path java, Path jar) {
     /**
      * The collector must be the one with which the start-up cache was created, or the cache is
      * refused. Most tests end before the optimising compiler pays off, and a young generation that
-     * holds all objects of the start avoids collections.
+     * holds all objects of the start avoids collections. The tests' JVM starts at the same time and
+     * leaves no processor idle, so code is compiled only once it has proved hot, instead of all
+     * that the cache's training compiled. That saves a tenth of the start.
      */
     private static final List<String> FLAGS =
             List.of(
                     "-XX:+UseSerialGC",
                     "-XX:TieredStopAtLevel=1",
+                    "-XX:CompileThresholdScaling=3",
+                    "-XX:+UnlockDiagnosticVMOptions",
+                    "-XX:-AOTReplayTraining",
                     "-Xms64m",
                     "-XX:NewSize=40m",
                     "-XX:SurvivorRatio=4");
