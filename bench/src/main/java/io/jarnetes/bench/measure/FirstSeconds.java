@@ -8,7 +8,7 @@ public final class FirstSeconds {
     /** How long a process is under load, from the moment when it is ready. */
     public static final long MILLIS = 10_000;
 
-    private static final int ROUNDS = 3;
+    private static final int ROUNDS = 5;
 
     private FirstSeconds() {}
 
