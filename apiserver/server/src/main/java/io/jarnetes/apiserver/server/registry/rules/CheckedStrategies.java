@@ -169,7 +169,7 @@ public final class CheckedStrategies {
 
     /** Checks the template of a claim, as StatefulSets have them. */
     public static void claimTemplate(JsonNode claim, String path, FieldErrors errors) {
-        VolumeKinds.claimSpec(new Field(claim.path("spec"), path + ".spec", errors));
+        VolumeClaims.claimSpec(new Field(claim.path("spec"), path + ".spec", errors));
     }
 
     /** See {@link WorkKinds#counters}. */
@@ -184,14 +184,14 @@ public final class CheckedStrategies {
 
     /** The validation of volumes, whose strategy does more than that. */
     public static Strategy volumes() {
-        return CheckedStrategy.of(VolumeKinds::volume, VolumeKinds::volumeUpdate)
-                .warning(VolumeKinds::volumeWarnings);
+        return CheckedStrategy.of(PersistentVolumes::volume, PersistentVolumes::volumeUpdate)
+                .warning(PersistentVolumes::volumeWarnings);
     }
 
     /** The validation of claims; see {@link #volumes}. */
     public static Strategy claims() {
-        return CheckedStrategy.of(VolumeKinds::claim, VolumeKinds::claimUpdate)
-                .status(VolumeKinds::claimStatus)
-                .warning(VolumeKinds::claimWarnings);
+        return CheckedStrategy.of(VolumeClaims::claim, VolumeClaims::claimUpdate)
+                .status(VolumeClaims::claimStatus)
+                .warning(VolumeClaims::claimWarnings);
     }
 }

@@ -121,7 +121,7 @@ final class StorageKinds {
 
     static void attachment(Field object) {
         Field spec = object.at("spec");
-        VolumeKinds.driver(spec.at("attacher"));
+        PersistentVolumes.driver(spec.at("attacher"));
         Field source = spec.at("source");
         Field name = source.at("persistentVolumeName");
         boolean inline = source.at("inlineVolumeSpec").set();
@@ -147,7 +147,7 @@ final class StorageKinds {
     static void node(Field object) {
         Set<String> names = new HashSet<>();
         for (Field driver : object.at("spec").at("drivers").items()) {
-            VolumeKinds.driver(driver.at("name"));
+            PersistentVolumes.driver(driver.at("name"));
             driver.at("nodeID").needed();
             if (driver.at("nodeID").text().length() > MAX_NODE_ID) {
                 driver.at("nodeID").invalid("must be " + MAX_NODE_ID + " characters or less");

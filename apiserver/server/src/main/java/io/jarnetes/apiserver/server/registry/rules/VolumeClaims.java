@@ -1,0 +1,142 @@
+package io.jarnetes.apiserver.server.registry.rules;
+
+import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.validation.FractionalBytes;
+import io.jarnetes.apiserver.server.registry.validation.InternalForm;
+import io.jarnetes.apiserver.server.registry.validation.NameRules;
+import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
+import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.kubemodel.Quantity;
+import io.jarnetes.kubemodel.Trees;
+import java.util.ArrayList;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** PersistentVolumeClaims. */
+final class VolumeClaims {
+
+    private VolumeClaims() {}
+
+    static void claim(Field claim) {
+        claimSpec(claim.at("spec"));
+    }
+
+    static void claimSpec(Field spec) {
+        if (spec.at("accessModes").empty()) {
+            spec.at("accessModes").required("at least 1 access mode is required");
+        }
+        if (spec.at("selector").set()) {
+            SelectorRules.validate(
+                    spec.at("selector").value(), spec.at("selector").path(), spec.errors());
+        }
+        VolumeParts.accessModes(spec.at("accessModes"));
+        Field storage =
+                spec.at("resources")
+                        .at("requests")
+                        .at("storage")
+                        .called(spec.path() + ".resources[storage]");
+        Quantity wanted = storage.quantity();
+        if (wanted == null) {
+            storage.required("");
+        } else {
+            VolumeParts.positive(storage, wanted);
+        }
+        if (!spec.at("storageClassName").empty()) {
+            spec.at("storageClassName").follows(NameRules::dns1123Subdomain);
+        }
+        spec.at("volumeMode").supported(VolumeParts.MODES);
+        dataSource(spec.at("dataSource"));
+        dataSource(spec.at("dataSourceRef"));
+        if (!spec.at("volumeAttributesClassName").empty()) {
+            spec.at("volumeAttributesClassName").follows(NameRules::dns1123Subdomain);
+        }
+    }
+
+    private static void dataSource(Field source) {
+        if (!source.set()) {
+            return;
+        }
+        source.at("name").needed();
+        source.at("kind").needed();
+        String kind = source.at("kind").text();
+        if (source.at("apiGroup").empty() && !kind.equals("PersistentVolumeClaim")) {
+            source.errors()
+                    .invalid(
+                            source.path(),
+                            kind,
+                            "must be 'PersistentVolumeClaim' when referencing the default"
+                                    + " apiGroup");
+        } else if (!source.at("apiGroup").empty()) {
+            source.at("apiGroup").follows(NameRules::dns1123Subdomain);
+        }
+    }
+
+    static void claimUpdate(Field claim, JsonNode old) {
+        claim(claim);
+        Field spec = claim.at("spec");
+        JsonNode before = old.path("spec");
+        ObjectNode now = (ObjectNode) spec.value().deepCopy();
+        ObjectNode then = (ObjectNode) before.deepCopy();
+        if (then.path("volumeName").asString("").isEmpty()) {
+            Meta.copyField(now, then, "volumeName");
+        }
+        if (now.hasNonNull("storageClassName") && !then.hasNonNull("storageClassName")) {
+            Meta.copyField(then, now, "storageClassName");
+        }
+        boolean bound = claim.at("status").at("phase").text().equals("Bound");
+        if (bound) {
+            Meta.copyField(then, now, "volumeAttributesClassName");
+            Trees.child(Trees.child(now, "resources"), "requests")
+                    .set("storage", before.path("resources").path("requests").path("storage"));
+        }
+        if (!Meta.semanticallyEqual(now, then)) {
+            spec.forbidden(
+                    "spec is immutable after creation except resources.requests and"
+                            + " volumeAttributesClassName for bound claims\n"
+                            + InternalForm.diff("PersistentVolumeClaimSpec", then, now));
+        }
+        shrunk(spec.at("resources").at("requests").at("storage"), old);
+        spec.at("volumeMode").called("volumeMode").unchanged(before.path("volumeMode"));
+    }
+
+    private static void shrunk(Field storage, JsonNode old) {
+        Field before = new Field(old.path("spec"), "", new FieldErrors());
+        Quantity then = before.at("resources").at("requests").at("storage").quantity();
+        Quantity now = storage.quantity();
+        Quantity held =
+                new Field(old.path("status"), "", new FieldErrors())
+                        .at("capacity")
+                        .at("storage")
+                        .quantity();
+        if (now != null
+                && then != null
+                && now.compareTo(then) < 0
+                && now.compareTo(held == null ? Quantity.ZERO : held) <= 0) {
+            storage.forbidden("field can not be less than status.capacity");
+        }
+    }
+
+    static void claimStatus(Field claim, JsonNode old) {
+        if (claim.at("spec").at("accessModes").empty()) {
+            claim.at("spec").at("accessModes").required("");
+        }
+        for (Field amount : claim.at("status").at("capacity").entries().values()) {
+            VolumeParts.basic(amount, amount.quantity());
+        }
+    }
+
+    static List<String> claimWarnings(JsonNode claim) {
+        List<String> warnings = new ArrayList<>();
+        VolumeParts.deprecatedClass(claim, warnings);
+        FractionalBytes.warn(
+                claim.at("/spec/resources/requests/storage"),
+                "spec.resources.requests[storage]",
+                warnings);
+        FractionalBytes.warn(
+                claim.at("/spec/resources/limits/storage"),
+                "spec.resources.limits[storage]",
+                warnings);
+        return warnings;
+    }
+}
