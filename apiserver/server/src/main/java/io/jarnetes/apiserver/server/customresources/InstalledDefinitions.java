@@ -1,0 +1,84 @@
+package io.jarnetes.apiserver.server.customresources;
+
+import io.jarnetes.apiserver.schema.ResourceTable;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The definitions that have stores, by name. Used only by the informer's thread. */
+final class InstalledDefinitions {
+
+    private final ResourceTable builtIn;
+    private final CustomStores stores;
+    private final CustomTypes types;
+    private final LocalServices services;
+    private final Consumer<ServedKinds> serve;
+    private final Map<String, Installed> installed = new LinkedHashMap<>();
+    private boolean unpublished;
+
+    private record Installed(JsonNode spec, CustomDefinition definition) {}
+
+    /**
+     * @param serve receives what requests are to see from now on
+     */
+    InstalledDefinitions(
+            ResourceTable builtIn,
+            CustomStores stores,
+            CustomTypes types,
+            LocalServices services,
+            Consumer<ServedKinds> serve) {
+        this.builtIn = builtIn;
+        this.stores = stores;
+        this.types = types;
+        this.services = services;
+        this.serve = serve;
+    }
+
+    List<String> names() {
+        return List.copyOf(installed.keySet());
+    }
+
+    /** Creates the stores of a definition; {@link #publish} makes them available to requests. */
+    void prepare(String name, ObjectNode definition) {
+        JsonNode spec = definition.path("spec");
+        Installed present = installed.get(name);
+        if (present != null && present.spec().equals(spec)) {
+            return;
+        }
+        if (present != null) {
+            stores.uninstall(present.definition());
+        }
+        CustomDefinition read = CustomDefinition.read(definition);
+        stores.install(read);
+        installed.put(name, new Installed(spec, read));
+        unpublished = true;
+    }
+
+    /** Stops serving a definition at once. */
+    void remove(String name) {
+        Installed present = installed.remove(name);
+        if (present != null) {
+            unpublished = true;
+            publish();
+            CustomDefinition gone = present.definition();
+            gone.versions().forEach(version -> types.forget(gone.kind(version)));
+            stores.uninstall(gone);
+            stores.terminating(gone.resource(), false);
+        }
+    }
+
+    /** Makes all prepared definitions available to requests. */
+    void publish() {
+        if (!unpublished) {
+            return;
+        }
+        unpublished = false;
+        List<CustomDefinition> all =
+                installed.values().stream().map(Installed::definition).toList();
+        serve.accept(ServedKinds.of(builtIn, all));
+        services.settle(all.stream().map(CustomDefinition::apiGroup).toList());
+    }
+}
