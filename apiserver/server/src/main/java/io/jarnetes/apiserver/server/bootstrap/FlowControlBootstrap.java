@@ -94,7 +94,7 @@ final class FlowControlBootstrap {
             boolean adjustable = resource.equals(LEVELS) && name.equals("exempt");
             if (there != null
                     && !adjustable
-                    && !there.path("spec").equals(spec)
+                    && !Trees.same(there.path("spec"), spec)
                     && (MANDATORY.contains(name) || isAutoUpdated(there))) {
                 seeder.update(
                         GROUP,

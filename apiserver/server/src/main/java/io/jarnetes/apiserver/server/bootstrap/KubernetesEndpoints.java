@@ -127,7 +127,7 @@ final class KubernetesEndpoints {
         }
         List<String> different = new ArrayList<>();
         for (String field : fields) {
-            if (!wanted.path(field).equals(found.path(field))) {
+            if (!Trees.same(wanted.path(field), found.path(field))) {
                 different.add(field);
             }
         }
