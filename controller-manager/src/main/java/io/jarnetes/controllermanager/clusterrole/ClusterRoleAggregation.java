@@ -12,7 +12,9 @@ import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.access.ClusterRole;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -91,26 +93,37 @@ public final class ClusterRoleAggregation {
 
     /**
      * The rules of all selected roles without duplicates, ordered by selector and then by role
-     * name.
+     * name. A selected role that is aggregated itself counts with the rules that it is about to
+     * get, so that {@code admin} is written once, and not again after {@code view} and after {@code
+     * edit}.
      */
     static ArrayNode union(ClusterRole role, List<ClusterRole> all) {
         ArrayNode rules = Trees.array();
         List<ClusterRole> sorted =
                 all.stream().sorted(Comparator.comparing(ClusterRole::name)).toList();
-        for (JsonNode selector : role.clusterRoleSelectors()) {
-            LabelSelector wanted = LabelSelector.of(selector);
-            for (ClusterRole part : sorted) {
-                if (part.name().equals(role.name()) || !wanted.matches(part)) {
-                    continue;
-                }
-                for (JsonNode rule : part.rules()) {
-                    if (!contains(rules, rule)) {
-                        rules.add(rule);
-                    }
+        collect(role, sorted, new HashSet<>(), rules);
+        return rules;
+    }
+
+    private static void collect(
+            ClusterRole role, List<ClusterRole> sorted, Set<String> seen, ArrayNode rules) {
+        if (!seen.add(role.name())) {
+            return;
+        }
+        if (!role.aggregated()) {
+            for (JsonNode rule : role.rules()) {
+                if (!contains(rules, rule)) {
+                    rules.add(rule);
                 }
             }
+            return;
         }
-        return rules;
+        for (JsonNode selector : role.clusterRoleSelectors()) {
+            LabelSelector wanted = LabelSelector.of(selector);
+            sorted.stream()
+                    .filter(wanted::matches)
+                    .forEach(part -> collect(part, sorted, seen, rules));
+        }
     }
 
     private static boolean contains(ArrayNode rules, JsonNode rule) {

@@ -17,6 +17,24 @@ class ClusterRoleAggregationTest {
                         .formatted(name, verb));
     }
 
+    /** Has a stale rule, a label with its own name, and selects the roles with two other labels. */
+    private static KubeObject aggregate(String name, String first, String second) {
+        return object(
+                ("{'metadata': {'name': '%s', 'labels': {'%<s': 'yes'}}, 'rules': [{'verbs': ['stale']}],"
+                                + " 'aggregationRule': {'clusterRoleSelectors': [{'matchLabels': {'%s': 'yes'}},"
+                                + " {'matchLabels': {'%s': 'yes'}}]}}")
+                        .formatted(name, first, second));
+    }
+
+    @Test
+    void anAggregatedPartCountsWithTheRulesThatItWillGetEvenInACycle() {
+        KubeObject outer = aggregate("outer", "inner", "none");
+        KubeObject inner = aggregate("inner", "outer", "part");
+        List<ClusterRole> all = ClusterRole.all(List.of(outer, inner, role("a", "get")));
+        assertThat(ClusterRoleAggregation.union(new ClusterRole(outer), all))
+                .hasToString("[{\"verbs\":[\"get\"]}]");
+    }
+
     @Test
     void theUnionIsSortedAndHasNoDuplicates() {
         KubeObject whole =
