@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Eventually;
 import io.jarnetes.etcd.raft.message.Entry;
+import io.jarnetes.etcd.server.net.PeerDialer;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
 import io.jarnetes.etcd.server.net.PeerLoops;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
