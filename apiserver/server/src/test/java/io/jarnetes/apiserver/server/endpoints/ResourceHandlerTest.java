@@ -164,11 +164,13 @@ class ResourceHandlerTest {
     void watchingACompactedRevisionFails() throws InterruptedException {
         create("a");
         create("b");
-        // The cache was never loaded, so nobody knows the changes that etcd has compacted.
         etcd.compact(etcd.revision());
-        api.call("GET", MAPS, "");
-        RecordedResponse watch = api.watch(MAPS + "?watch=1&resourceVersion=1");
-        assertThat(watch.nextWrite()).contains("ERROR").contains("\"code\":410");
+        // A server that starts now can't know the changes that etcd has compacted.
+        try (TestApi later = new TestApi(etcd)) {
+            later.call("GET", MAPS, "");
+            RecordedResponse watch = later.watch(MAPS + "?watch=1&resourceVersion=1");
+            assertThat(watch.nextWrite()).contains("ERROR").contains("\"code\":410");
+        }
     }
 
     @Test

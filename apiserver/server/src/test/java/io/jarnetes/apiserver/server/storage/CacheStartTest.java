@@ -113,12 +113,25 @@ class CacheStartTest {
     }
 
     @Test
-    void aCacheLoadedAfterACompactionLacksOnlyTheHistory() {
+    void theCachesOfANewEtcdNeedNothingButItsEvents() throws Exception {
         storage.start();
         long answered = write("x");
         write("y");
         kv.compact(kv.revision());
         assertThat(list(-1)).containsExactly("a/x", "a/y");
+        try (WatchStream stream = resource.lister().watch(ALL, answered, false, null)) {
+            assertThat(changes(stream, 1)).containsExactly("ADDED a/y");
+        }
+    }
+
+    @Test
+    void aCacheLoadedAfterACompactionLacksOnlyTheHistory() {
+        write("old");
+        storage.start();
+        long answered = write("x");
+        write("y");
+        kv.compact(kv.revision());
+        assertThat(list(-1)).containsExactly("a/old", "a/x", "a/y");
         assertThatThrownBy(() -> resource.lister().watch(ALL, answered, false, null))
                 .hasMessageContaining("too old resource version");
     }
