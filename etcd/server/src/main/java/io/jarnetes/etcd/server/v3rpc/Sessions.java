@@ -6,6 +6,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.jarnetes.etcd.server.v3rpc.call.Rpc;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -48,13 +49,21 @@ final class Sessions {
     private <T> void run(Session session, StreamObserver<T> observer, Consumer<Session> work) {
         try {
             work.accept(session);
-            observer.onCompleted();
+            end(observer::onCompleted);
         } catch (Session.GoneException e) {
             // The caller is gone, so there is nobody to answer.
             return;
         } catch (RuntimeException | Error e) {
-            observer.onError(unknown(e));
+            end(() -> observer.onError(unknown(e)));
             rpc.member().supervisor().check(e);
+        }
+    }
+
+    private static void end(Runnable close) {
+        try {
+            close.run();
+        } catch (RejectedExecutionException e) {
+            // The member has stopped, and its connections have ended with it.
         }
     }
 
