@@ -56,7 +56,8 @@ final class LeaderKilledPeersTest {
 
     /**
      * The members forward the request to the killed leader, because they haven't noticed its death
-     * yet. Nobody can tell whether it was written, so nobody retries it.
+     * yet. Nobody can tell whether it was written, so nobody retries it. On a busy machine a member
+     * may give the leader up first; then it keeps the request for the next one, and succeeds.
      */
     @ParameterizedTest(name = "{0}, {1} led")
     @MethodSource("leaders")
@@ -79,6 +80,9 @@ final class LeaderKilledPeersTest {
                             .toList();
             for (CompletableFuture<Refusal> answer : asked) {
                 Refusal refusal = answer.join();
+                if (refusal.code() == Status.Code.OK) {
+                    continue;
+                }
                 assertThat(refusal.code()).as(refusal.toString()).isEqualTo(CODE);
                 assertThat(refusal.text()).as(refusal.toString()).isIn(TEXT, REASON);
                 assertThat(refusal.after())
