@@ -121,8 +121,8 @@ public final class ControllerContext implements AutoCloseable {
     }
 
     /**
-     * Runs work that can wait, on a thread of its own, once each controller has dealt with the
-     * objects that it found at its start. If one of them stays busy, the work begins anyway.
+     * Runs the work in the background once every controller has handled the objects that existed at
+     * its start. If that takes too long, the work runs anyway.
      */
     public void afterFirstRound(Runnable work) {
         Thread.ofVirtual()

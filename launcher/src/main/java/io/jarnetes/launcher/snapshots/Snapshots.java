@@ -155,7 +155,7 @@ public final class Snapshots implements AutoCloseable {
         }
     }
 
-    /** Reads the state until nobody has changed it for a moment. */
+    /** Waits until nobody has written for a moment, and returns the state. */
     private OpResult.Range quietState(long end) {
         while (true) {
             long asked = System.nanoTime();

@@ -41,7 +41,7 @@ final class ApplyLoop {
     private final long commitMillis;
     private volatile boolean ended;
 
-    /** The tasks that are in the queue, or were taken from it and haven't ended. */
+    /** The number of tasks that are queued or running. */
     private final AtomicInteger unfinished = new AtomicInteger();
 
     /** Held while the handler runs. Guards the two fields below. */
@@ -153,7 +153,7 @@ final class ApplyLoop {
     private void work(@Nullable Runnable task) {
         working.lock();
         try {
-            // Stays false if the task fails or ends the loop, so that nothing more is applied.
+            // If the task fails or ends the loop, this keeps the raft thread from applying more.
             watchesCommit = false;
             if (task != null) {
                 task.run();

@@ -40,7 +40,7 @@ public final class LocalStreams {
         channel.closeFuture().addListener(closed -> readers.remove(ends, reader));
     }
 
-    /** Takes the reader at the other end of a writer's connection; null if it is somewhere else. */
+    /** Connects a writer to its reader. Returns null if the reader is in another process. */
     public @Nullable Reader take(Channel channel) {
         Reader reader = readers.get(new Ends(channel.remoteAddress(), channel.localAddress()));
         if (reader != null) {

@@ -57,7 +57,7 @@ final class LeaderKilledPeersTest {
     /**
      * The members forward the request to the killed leader, because they haven't noticed its death
      * yet. Nobody can tell whether it was written, so nobody retries it. On a busy machine a member
-     * may give the leader up first; then it keeps the request for the next one, and succeeds.
+     * may notice the death first. Then the request waits for the new leader, and succeeds.
      */
     @ParameterizedTest(name = "{0}, {1} led")
     @MethodSource("leaders")
