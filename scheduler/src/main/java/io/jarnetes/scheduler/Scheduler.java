@@ -134,7 +134,15 @@ public final class Scheduler implements AutoCloseable {
         try {
             Nominator nominator = new Nominator();
             ClusterWatch watch = new ClusterWatch(cache, queue, nominator, profiles.keySet());
-            watch.follow(informers);
+            LeaderElector.Settings election = config.leaderElection();
+            LeaderElector elector =
+                    election == null ? null : new LeaderElector(client, election, clock, log);
+            if (elector == null) {
+                watch.follow(informers);
+            } else {
+                // Informers that began before the API server is up would back off for seconds.
+                elector.acquire(() -> watch.follow(informers));
+            }
             SchedulingLoop loop =
                     new SchedulingLoop(
                             client,
@@ -148,12 +156,6 @@ public final class Scheduler implements AutoCloseable {
                             clock,
                             log,
                             supervisor);
-            LeaderElector.Settings election = config.leaderElection();
-            LeaderElector elector =
-                    election == null ? null : new LeaderElector(client, election, clock, log);
-            if (elector != null) {
-                elector.acquire();
-            }
             informers.of(Resource.NODES).awaitSynced();
             informers.of(Resource.PERSISTENT_VOLUME_CLAIMS).awaitSynced();
             informers.of(Resource.PERSISTENT_VOLUMES).awaitSynced();

@@ -83,11 +83,29 @@ public final class LeaderElector {
 
     /** Blocks until this instance holds the lease. */
     public void acquire() throws InterruptedException {
+        acquire(() -> {});
+    }
+
+    /**
+     * Blocks until this instance holds the lease.
+     *
+     * @param reached runs once, as soon as the API server has shown the lease, whoever holds it
+     */
+    public void acquire(Runnable reached) throws InterruptedException {
         String lock = settings.namespace() + "/" + settings.name();
         log.info("attempting to acquire leader lease " + lock + "...");
         Instant silentUntil = monotonic.instant().plus(PATIENCE);
         boolean logged = false;
-        while (!tryOnce()) {
+        boolean announced = false;
+        while (true) {
+            boolean held = tryOnce();
+            if (!announced && observed != null) {
+                reached.run();
+                announced = true;
+            }
+            if (held) {
+                break;
+            }
             if (!logged && failure != null && monotonic.instant().isAfter(silentUntil)) {
                 log.error("error retrieving resource lock " + lock + ": " + failure);
                 logged = true;

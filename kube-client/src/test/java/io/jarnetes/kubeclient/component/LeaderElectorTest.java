@@ -16,6 +16,8 @@ import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -93,6 +95,24 @@ class LeaderElectorTest {
         assertThat(holder()).isEqualTo("first");
         waiting.interrupt();
         waiting.join(Duration.ofSeconds(30));
+    }
+
+    @Test
+    void standbyIsToldOnceThatTheServerAnswers() throws Exception {
+        AtomicInteger reached = new AtomicInteger();
+        elector("first").acquire(reached::incrementAndGet);
+        assertThat(reached).hasValue(1);
+        FutureTask<Void> standby =
+                new FutureTask<>(() -> {
+                    elector("second").acquire(reached::incrementAndGet);
+                    return null;
+                });
+        int asked = server.requests();
+        Thread.startVirtualThread(standby);
+        Eventually.until("more requests", () -> server.requests() > asked + 2);
+        assertThat(reached).hasValue(2);
+        assertThat(holder()).isEqualTo("first");
+        standby.cancel(true);
     }
 
     @Test
