@@ -160,6 +160,9 @@ public final class ControlPlane implements AutoCloseable {
             }
         }
         pki.encryption();
+        if (options.temporary()) {
+            pki.token(Profiles.admin());
+        }
         refuseExpired(pki);
     }
 

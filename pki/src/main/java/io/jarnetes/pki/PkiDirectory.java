@@ -10,6 +10,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 /** A directory with the keys and certificates of one cluster. */
 public final class PkiDirectory {
 
+    private static final int TOKEN_BYTES = 32;
     private static final int ENCRYPTION_KEY_BYTES = 32;
 
     private final Path dir;
@@ -52,6 +54,11 @@ public final class PkiDirectory {
     /** The path of the encryption configuration. */
     public Path encryptionConfig() {
         return dir.resolve("encryption-config.yaml");
+    }
+
+    /** The file for {@code --token-auth-file} that {@link #token} writes. */
+    public Path tokenFile() {
+        return dir.resolve("tokens.csv");
     }
 
     /**
@@ -228,6 +235,19 @@ public final class PkiDirectory {
                 """
                         .formatted(Base64.getEncoder().encodeToString(key));
         PemFiles.write(encryptionConfig(), text, true);
+    }
+
+    /** Writes a new token that authenticates the same user as the profile's certificate. */
+    public void token(Profile profile) {
+        byte[] token = new byte[TOKEN_BYTES];
+        random.nextBytes(token);
+        String line =
+                "%s,%s,,\"%s\"\n"
+                        .formatted(
+                                HexFormat.of().formatHex(token),
+                                profile.commonName(),
+                                String.join(",", profile.organizations()));
+        PemFiles.write(tokenFile(), line, true);
     }
 
     /**

@@ -82,7 +82,8 @@ interface ServingModule {
                 new HttpServer.Options(
                         config.serving().protocols().maxStreams(),
                         config.serving().sharedPort(),
-                        certificate.isNamed()),
+                        certificate.isNamed(),
+                        config.serving().plainLoopback()),
                 certificate::context,
                 loops,
                 executor);

@@ -63,6 +63,19 @@ class ServedSocketTest {
     }
 
     @Test
+    void permittedPlainHttpIsAuthorizedLikeTls(@TempDir Path other) throws Exception {
+        api.close();
+        api = new ServedApi(other, "--permit-plain-loopback");
+        String get = "GET /api/v1/secrets HTTP/1.1\r\nHost: x\r\nConnection: close\r\n";
+        String admin = get + "Authorization: Bearer admin\r\n\r\n";
+        assertThat(say(plain(), admin)).startsWith("HTTP/1.1 200 ").contains("SecretList");
+        assertThat(say(tls(), admin)).startsWith("HTTP/1.1 200 ").contains("SecretList");
+        assertThat(say(plain(), get + "Authorization: Bearer wrong\r\n\r\n"))
+                .startsWith("HTTP/1.1 401 ");
+        assertThat(say(plain(), get + "\r\n")).startsWith("HTTP/1.1 403 ");
+    }
+
+    @Test
     void malformedRequestsGetGosErrors() throws Exception {
         String tooLong = "GET / HTTP/1.1\r\nHost: x\r\nX-Long: " + "x".repeat(1_100_000);
         assertThat(say(tls(), tooLong + "\r\n\r\n"))

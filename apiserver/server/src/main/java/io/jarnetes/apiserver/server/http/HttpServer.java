@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.http;
 import io.jarnetes.base.tls.Tls;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
@@ -33,13 +34,15 @@ public final class HttpServer implements AutoCloseable {
      * @param maxStreams how many requests one connection may have open over HTTP/2
      * @param sharedPort whether other processes may listen on the same port
      * @param byHost whether the certificate depends on the host that a client asks for
+     * @param plainLoopback whether clients on loopback may use HTTP without TLS
      */
-    public record Options(int maxStreams, boolean sharedPort, boolean byHost) {
+    public record Options(
+            int maxStreams, boolean sharedPort, boolean byHost, boolean plainLoopback) {
 
         /** Upstream allows 250. This is more, because many informers share one connection. */
         public static final int MAX_STREAMS = 1_000;
 
-        public static final Options DEFAULT = new Options(MAX_STREAMS, false, false);
+        public static final Options DEFAULT = new Options(MAX_STREAMS, false, false, false);
     }
 
     private final Options options;
@@ -88,19 +91,7 @@ public final class HttpServer implements AutoCloseable {
                                 new ChannelInitializer<Channel>() {
                                     @Override
                                     protected void initChannel(Channel channel) {
-                                        connections.add(channel);
-                                        Protocols.install(
-                                                channel,
-                                                options.byHost()
-                                                        ? new ByHost(tls)
-                                                        : Tls.serverHandler(
-                                                                tls.map(null), channel.alloc()),
-                                                new Protocols.Server(
-                                                        exchange ->
-                                                                application.join().serve(exchange),
-                                                        executor,
-                                                        inFlight,
-                                                        options.maxStreams()));
+                                        accept(channel);
                                     }
                                 });
         if (options.sharedPort()) {
@@ -111,6 +102,31 @@ public final class HttpServer implements AutoCloseable {
             throw new IOException(bound.cause().getMessage(), bound.cause());
         }
         listener = bound.channel();
+    }
+
+    private void accept(Channel channel) {
+        connections.add(channel);
+        Protocols.Server server =
+                new Protocols.Server(
+                        exchange -> application.join().serve(exchange),
+                        executor,
+                        inFlight,
+                        options.maxStreams());
+        Runnable secure = () -> Protocols.install(channel, tlsHandler(channel), server);
+        if (options.plainLoopback() && PlainLoopback.allows(channel.remoteAddress())) {
+            channel.pipeline()
+                    .addLast(
+                            new PlainLoopback(
+                                    secure, () -> Protocols.installPlain(channel, server)));
+        } else {
+            secure.run();
+        }
+    }
+
+    private ChannelHandler tlsHandler(Channel channel) {
+        return options.byHost()
+                ? new ByHost(tls)
+                : Tls.serverHandler(tls.map(null), channel.alloc());
     }
 
     /** Serves all requests, including those that wait already. */

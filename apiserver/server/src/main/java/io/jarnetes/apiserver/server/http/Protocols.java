@@ -55,6 +55,11 @@ final class Protocols {
         channel.pipeline().addLast(tls, new Negotiation(server));
     }
 
+    /** HTTP/1.1 without TLS, for {@link PlainLoopback}. */
+    static void installPlain(Channel channel, Server server) {
+        http1(channel.pipeline(), Connection.of(channel), server);
+    }
+
     private static final class Negotiation extends ApplicationProtocolNegotiationHandler {
 
         private final Server server;

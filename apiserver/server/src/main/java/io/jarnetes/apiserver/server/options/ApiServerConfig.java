@@ -70,6 +70,7 @@ public record ApiServerConfig(
      * @param certDirectory null to keep a created certificate in memory
      * @param named certificates for certain host names, by which clients choose them
      * @param sharedPort whether other processes may listen on the same port
+     * @param plainLoopback whether clients on loopback may use HTTP without TLS
      */
     public record Serving(
             InetAddress bind,
@@ -81,7 +82,8 @@ public record ApiServerConfig(
             @Nullable Path certDirectory,
             List<NamedCertificate> named,
             Protocols protocols,
-            boolean sharedPort) {}
+            boolean sharedPort,
+            boolean plainLoopback) {}
 
     /**
      * @param endpoints URLs

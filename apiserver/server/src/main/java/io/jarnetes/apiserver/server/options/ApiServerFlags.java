@@ -81,6 +81,7 @@ public final class ApiServerFlags {
     private final Flag<Integer> maxStreams =
             flags.integer("http2-max-streams-per-connection", 0, "");
     private final Flag<Boolean> sharedPort = flags.bool("permit-port-sharing", false, "");
+    private final Flag<Boolean> plainLoopback = flags.bool("permit-plain-loopback", false, "");
     private final Flag<String> endpointReconciler =
             flags.string("endpoint-reconciler-type", "lease", "");
     private final Flag<List<String>> featureGates = list("feature-gates");
@@ -301,7 +302,8 @@ public final class ApiServerFlags {
                         tls.protocol(),
                         !noHttp2.get(),
                         maxStreams.get() == 0 ? HttpServer.Options.MAX_STREAMS : maxStreams.get()),
-                sharedPort.get());
+                sharedPort.get(),
+                plainLoopback.get());
     }
 
     private ApiServerConfig.Tokens tokens() {
