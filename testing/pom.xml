@@ -26,6 +26,13 @@
       <version>${fabric8.version}</version>
     </dependency>
     <dependency>
+      <!-- Optional, so that users get the HTTP client of their own version of Fabric8. -->
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-httpclient-vertx-5</artifactId>
+      <version>${fabric8.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
     </dependency>

@@ -1,11 +1,7 @@
 package io.jarnetes.testing;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Namespace;
-import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -14,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * A Kubernetes control plane with controllers and simulated nodes, for tests.
@@ -49,8 +44,7 @@ public final class JarnetesCluster implements AutoCloseable {
         this.dir = dir;
         this.server = server;
         this.kubeconfig = dir.resolve("pki/admin.kubeconfig");
-        this.client =
-                new KubernetesClientBuilder().withConfig(AdminConfig.read(kubeconfig)).build();
+        this.client = Clients.connect(AdminConfig.read(dir.resolve("pki")));
     }
 
     /** Starts one member of etcd, the API server, all controllers and two nodes. */
@@ -75,12 +69,8 @@ public final class JarnetesCluster implements AutoCloseable {
         }
         List<String> command = new ArrayList<>(runtime.command());
         command.addAll(settings.command(dir.toString()));
-        CompletableFuture.runAsync(JarnetesCluster::loadClient);
+        Clients.loadClasses();
         JarnetesCluster cluster = connect(dir, ServerProcess.start(command, START_LIMIT));
-        // A client's first request loads a thousand classes, which needn't wait for the server. The
-        // client repeats the request until the server listens; its answer doesn't matter.
-        CompletableFuture.runAsync(
-                () -> cluster.client.resource(OwnNamespace.defaultAccount("default")).get());
         try {
             cluster.server.awaitReady(START_LIMIT);
             settings.load().forEach(location -> Manifests.load(cluster.client, location, PATIENCE));
@@ -92,21 +82,6 @@ public final class JarnetesCluster implements AutoCloseable {
         }
     }
 
-    /**
-     * Makes a client that nobody uses. This loads the classes for the real one, which can't be made
-     * before the control plane has created its keys, and those that read and write objects.
-     */
-    private static void loadClient() {
-        Config nowhere = Config.empty();
-        // It never connects, so it needn't read the certificates of public authorities.
-        nowhere.setTrustCerts(true);
-        try (KubernetesClient unused = new KubernetesClientBuilder().withConfig(nowhere).build()) {
-            KubernetesSerialization json = unused.getKubernetesSerialization();
-            json.unmarshal(json.asJson(new Namespace()), Namespace.class);
-        }
-    }
-
-    /** Loads the client's classes in this JVM while the control plane starts in the other one. */
     private static JarnetesCluster connect(Path dir, ServerProcess server) {
         try {
             return new JarnetesCluster(dir, server);
@@ -116,7 +91,10 @@ public final class JarnetesCluster implements AutoCloseable {
         }
     }
 
-    /** A client with the administrator's rights, for all threads. It is closed with the cluster. */
+    /**
+     * A client with the administrator's rights, for all threads. It is closed with the cluster. It
+     * uses a token and plain HTTP on loopback; for TLS, make a client from {@link #kubeconfig}.
+     */
     public KubernetesClient client() {
         return client;
     }
@@ -265,7 +243,7 @@ public final class JarnetesCluster implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        client.close();
+        Clients.close(client);
         server.close();
     }
 

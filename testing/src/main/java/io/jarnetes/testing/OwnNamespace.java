@@ -42,24 +42,20 @@ record OwnNamespace(JarnetesCluster cluster, String name)
 
     /**
      * Until a namespace has its ServiceAccount, Pods are refused. The account comes within
-     * milliseconds, so a few gets are faster than a watch, above all in a new JVM.
+     * milliseconds, so a few gets whose answers aren't parsed are faster than a watch, above all in
+     * a new JVM.
      */
     private static void awaitAccount(JarnetesCluster cluster, String namespace) {
-        ServiceAccount account = defaultAccount(namespace);
+        String path = "/api/v1/namespaces/" + namespace + "/serviceaccounts/default";
         for (int i = 0; i < GETS; i++) {
-            if (cluster.client().resource(account).get() != null) {
+            if (cluster.client().raw(path) != null) {
                 return;
             }
         }
-        cluster.awaitReady(account);
-    }
-
-    /** Names the ServiceAccount that every namespace gets. */
-    static ServiceAccount defaultAccount(String namespace) {
         ServiceAccount account = new ServiceAccount();
         account.setMetadata(metadata("default"));
         account.getMetadata().setNamespace(namespace);
-        return account;
+        cluster.awaitReady(account);
     }
 
     /** Avoids Fabric8's builders, because loading their classes would delay the first test. */

@@ -1,5 +1,6 @@
 package io.jarnetes.testing;
 
+import static io.fabric8.kubernetes.client.Config.fromKubeconfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,10 +10,13 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.fabric8.kubernetes.api.model.authentication.SelfSubjectReview;
+import io.fabric8.kubernetes.api.model.authentication.UserInfo;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJobBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.Watch;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
@@ -22,6 +26,9 @@ import io.kubernetes.client.openapi.ApiException;
 import io.kubernetes.client.openapi.apis.CoreV1Api;
 import io.kubernetes.client.util.Config;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -335,7 +342,28 @@ class ClusterTest {
 
     @Test
     void theKubeconfigHasAKeyThatOlderClientsCanRead() {
-        assertThat(AdminConfig.read(cluster.kubeconfig()).getClientKeyAlgo()).isEqualTo("RSA");
+        assertThat(fromKubeconfig(cluster.kubeconfig().toFile()).getClientKeyAlgo())
+                .isEqualTo("RSA");
+    }
+
+    @Test
+    void theClientIsTheSameUserAsThatOfTheKubeconfig() throws IOException {
+        try (KubernetesClient secure =
+                new KubernetesClientBuilder()
+                        .withConfig(fromKubeconfig(cluster.kubeconfig().toFile()))
+                        .build()) {
+            assertThat(secure.getMasterUrl()).hasProtocol("https");
+            for (KubernetesClient each : List.of(client, secure)) {
+                UserInfo user =
+                        each.resource(new SelfSubjectReview()).create().getStatus().getUserInfo();
+                assertThat(user.getUsername()).isEqualTo("admin");
+                assertThat(user.getGroups())
+                        .containsExactly("system:masters", "system:authenticated");
+            }
+        }
+        Path tokens = cluster.kubeconfig().resolveSibling("tokens.csv");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(tokens)))
+                .isEqualTo("rw-------");
     }
 
     @Test
