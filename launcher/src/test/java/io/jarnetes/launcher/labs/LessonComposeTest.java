@@ -2,6 +2,7 @@ package io.jarnetes.launcher.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.Sample;
 import io.jarnetes.launcher.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -47,8 +49,8 @@ class LessonComposeTest {
         LessonShell.install(programs);
     }
 
-    static List<Path> pages() throws IOException {
-        return Lesson.chosen();
+    static Stream<Path> pages() throws IOException {
+        return Sample.of("lessons", 4, Lesson.chosen().stream());
     }
 
     @ParameterizedTest

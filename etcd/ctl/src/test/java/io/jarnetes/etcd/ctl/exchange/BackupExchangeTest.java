@@ -2,6 +2,7 @@ package io.jarnetes.etcd.ctl.exchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,10 +10,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * {@code ETCDCTL_API=2 etcdctl backup}: upstream's etcd and ours begin a new cluster from the copy.
@@ -24,17 +27,23 @@ class BackupExchangeTest {
 
     @TempDir Path folder;
 
+    static Stream<Arguments> backups() {
+        return Sample.of(
+                "backups",
+                3,
+                Stream.of(
+                        Arguments.of("3.5.30", false, 10000),
+                        Arguments.of("3.5.30", true, 10000),
+                        Arguments.of("3.5.30", false, 25),
+                        Arguments.of("3.5.30", true, 25),
+                        Arguments.of("ours", false, 25),
+                        Arguments.of("ours", true, 25),
+                        Arguments.of("ours", true, 10000),
+                        Arguments.of("3.4.23", false, 25)));
+    }
+
     @ParameterizedTest
-    @CsvSource({
-        "3.5.30, false, 10000",
-        "3.5.30, true, 10000",
-        "3.5.30, false, 25",
-        "3.5.30, true, 25",
-        "ours, false, 25",
-        "ours, true, 25",
-        "ours, true, 10000",
-        "3.4.23, false, 25"
-    })
+    @MethodSource("backups")
     void newClustersStartFromABackup(String source, boolean withV3, int snapshotCount)
             throws IOException {
         Make make = source.equals("ours") ? Make.ours("3.5") : Make.theirs(source);

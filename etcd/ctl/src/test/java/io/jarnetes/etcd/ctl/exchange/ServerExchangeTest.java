@@ -2,6 +2,7 @@ package io.jarnetes.etcd.ctl.exchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.Sample;
 import io.jarnetes.base.TestPorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -73,7 +75,7 @@ class ServerExchangeTest {
                 }
             }
         }
-        return ways.stream();
+        return Sample.of("ways", 12, ways.stream());
     }
 
     @ParameterizedTest
@@ -154,14 +156,20 @@ class ServerExchangeTest {
         }
     }
 
+    static Stream<Arguments> clusters() {
+        return Sample.of(
+                "clusters",
+                2,
+                Stream.of(
+                        Arguments.of("3.5.30", false, true),
+                        Arguments.of("3.5.30", true, false),
+                        Arguments.of("3.6", false, false),
+                        Arguments.of("3.6", true, true),
+                        Arguments.of("3.7", true, false)));
+    }
+
     @ParameterizedTest
-    @CsvSource({
-        "3.5.30,false,true",
-        "3.5.30,true,false",
-        "3.6,false,false",
-        "3.6,true,true",
-        "3.7,true,false",
-    })
+    @MethodSource("clusters")
     void aClusterOfThreeIsExchangedAndBack(String version, boolean oursFirst, boolean kill) {
         Make theirs = Make.theirs(version);
         Make ours = Make.oursFor(version);
@@ -195,12 +203,23 @@ class ServerExchangeTest {
         places.forEach(place -> check(place, true));
     }
 
+    static Stream<Arguments> longLogs() {
+        return Sample.of(
+                "longLogs",
+                2,
+                Stream.of(
+                        Arguments.of("3.5.30", false),
+                        Arguments.of("3.5.30", true),
+                        Arguments.of("3.6", false),
+                        Arguments.of("3.6", true)));
+    }
+
     /**
      * One implementation writes several segments of the log and releases old ones; the other
      * continues.
      */
     @ParameterizedTest
-    @CsvSource({"3.5.30,false", "3.5.30,true", "3.6,false", "3.6,true"})
+    @MethodSource("longLogs")
     void aLogOfManySegmentsIsContinued(String version, boolean oursFirst) {
         Make theirs = Make.theirs(version);
         Make ours = Make.oursFor(version);

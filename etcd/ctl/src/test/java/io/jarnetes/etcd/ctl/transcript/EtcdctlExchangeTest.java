@@ -2,6 +2,7 @@ package io.jarnetes.etcd.ctl.transcript;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.ctl.exchange.Ctl;
 import io.jarnetes.etcd.ctl.exchange.Hand;
 import io.jarnetes.etcd.ctl.exchange.Make;
@@ -37,12 +38,13 @@ class EtcdctlExchangeTest {
     @TempDir Path folder;
 
     static Stream<Arguments> themes() {
-        return EtcdctlTranscriptTest.names()
-                .flatMap(name ->
-                        Stream.of("3.6", "3.5.30", "3.5.16", "3.4.23")
-                                .filter(version ->
-                                        !version.startsWith("3.4") || OLD_THEMES.contains(name))
-                                .map(version -> Arguments.of(name, version)));
+        return EtcdctlTranscriptTest.names().flatMap(name -> Sample.of(name, 1, versions(name)));
+    }
+
+    private static Stream<Arguments> versions(String name) {
+        return Stream.of("3.6", "3.5.30", "3.5.16", "3.4.23")
+                .filter(version -> !version.startsWith("3.4") || OLD_THEMES.contains(name))
+                .map(version -> Arguments.of(name, version));
     }
 
     @ParameterizedTest(name = "{0} with {1}")

@@ -2,6 +2,7 @@ package io.jarnetes.etcd.ctl.transcript;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.ctl.exchange.Ctl;
 import io.jarnetes.etcd.ctl.exchange.Make;
 import io.jarnetes.etcd.ctl.exchange.Place;
@@ -11,10 +12,12 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * {@code ETCDCTL_API=2}: this project's etcdctl must print the same as upstream's, and upstream's
@@ -34,15 +37,21 @@ class EtcdctlV2ExchangeTest {
         }
     }
 
+    static Stream<Arguments> themes() {
+        return Sample.of(
+                "themes",
+                3,
+                Stream.of(
+                        Arguments.of("3.4.23", "keys"),
+                        Arguments.of("3.4.23", "members"),
+                        Arguments.of("3.4.23", "users"),
+                        Arguments.of("3.5.30", "keys"),
+                        Arguments.of("3.5.30", "members"),
+                        Arguments.of("3.5.30", "users")));
+    }
+
     @ParameterizedTest
-    @CsvSource({
-        "3.4.23, keys",
-        "3.4.23, members",
-        "3.4.23, users",
-        "3.5.30, keys",
-        "3.5.30, members",
-        "3.5.30, users"
-    })
+    @MethodSource("themes")
     void outputIsTheSameAsUpstreams(String version, String theme) {
         List<String> commands =
                 Play.commands(

@@ -2,6 +2,7 @@ package io.jarnetes.etcd.server.mixed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.proto.etcdserverpb.Member;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
 import io.jarnetes.etcd.server.mixed.cluster.Make;
@@ -31,11 +32,14 @@ final class MixedMembershipPeersTest {
      * TLS between peers.
      */
     static Stream<Arguments> comers() {
-        return Stream.of(
-                Arguments.of(Make.JAVA, Make.GO, Upstream.V3_5_30, false),
-                Arguments.of(Make.GO, Make.JAVA, Upstream.V3_5_16, true),
-                Arguments.of(Make.JAVA, Make.GO, Upstream.V3_6, true),
-                Arguments.of(Make.GO, Make.JAVA, Upstream.V3_6, false));
+        return Sample.of(
+                "comers",
+                2,
+                Stream.of(
+                        Arguments.of(Make.JAVA, Make.GO, Upstream.V3_5_30, false),
+                        Arguments.of(Make.GO, Make.JAVA, Upstream.V3_5_16, true),
+                        Arguments.of(Make.JAVA, Make.GO, Upstream.V3_6, true),
+                        Arguments.of(Make.GO, Make.JAVA, Upstream.V3_6, false)));
     }
 
     @ParameterizedTest(name = "{0} comes to {1}, {2}, mutual TLS: {3}")

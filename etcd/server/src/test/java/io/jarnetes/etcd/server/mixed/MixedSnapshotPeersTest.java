@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.jarnetes.base.Eventually;
+import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
 import io.jarnetes.etcd.server.mixed.cluster.Endpoint;
@@ -52,13 +53,16 @@ final class MixedSnapshotPeersTest {
     }
 
     static Stream<Arguments> sides() {
-        return Stream.of(
-                Arguments.of(Make.GO, Make.JAVA, Upstream.V3_5_16, Tls.MUTUAL),
-                Arguments.of(Make.JAVA, Make.GO, Upstream.V3_5_30, Tls.AUTO),
-                Arguments.of(Make.GO, Make.JAVA, Upstream.V3_6, Tls.NONE),
-                Arguments.of(Make.JAVA, Make.GO, Upstream.V3_6, Tls.MUTUAL),
-                Arguments.of(Make.GO, Make.JAVA, Upstream.V3_7, Tls.MUTUAL),
-                Arguments.of(Make.JAVA, Make.GO, Upstream.V3_7, Tls.NONE));
+        return Sample.of(
+                "sides",
+                3,
+                Stream.of(
+                        Arguments.of(Make.GO, Make.JAVA, Upstream.V3_5_16, Tls.MUTUAL),
+                        Arguments.of(Make.JAVA, Make.GO, Upstream.V3_5_30, Tls.AUTO),
+                        Arguments.of(Make.GO, Make.JAVA, Upstream.V3_6, Tls.NONE),
+                        Arguments.of(Make.JAVA, Make.GO, Upstream.V3_6, Tls.MUTUAL),
+                        Arguments.of(Make.GO, Make.JAVA, Upstream.V3_7, Tls.MUTUAL),
+                        Arguments.of(Make.JAVA, Make.GO, Upstream.V3_7, Tls.NONE)));
     }
 
     @ParameterizedTest(name = "{0} leads, {1} gets it, {2}, TLS: {3}")

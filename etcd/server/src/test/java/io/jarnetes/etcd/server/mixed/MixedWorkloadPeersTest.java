@@ -2,6 +2,7 @@ package io.jarnetes.etcd.server.mixed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
 import io.jarnetes.etcd.server.mixed.cluster.Make;
 import io.jarnetes.etcd.server.mixed.cluster.Settings;
@@ -24,11 +25,14 @@ final class MixedWorkloadPeersTest {
     @TempDir private Path dir;
 
     static Stream<Arguments> clusters() {
-        return Stream.of(
-                Arguments.of(Upstream.V3_5_30, List.of(Make.GO, Make.JAVA, Make.GO)),
-                Arguments.of(Upstream.V3_5_16, List.of(Make.JAVA, Make.GO, Make.JAVA)),
-                Arguments.of(Upstream.V3_6, List.of(Make.GO, Make.JAVA, Make.GO)),
-                Arguments.of(Upstream.V3_7, List.of(Make.JAVA, Make.GO, Make.JAVA)));
+        return Sample.of(
+                "clusters",
+                2,
+                Stream.of(
+                        Arguments.of(Upstream.V3_5_30, List.of(Make.GO, Make.JAVA, Make.GO)),
+                        Arguments.of(Upstream.V3_5_16, List.of(Make.JAVA, Make.GO, Make.JAVA)),
+                        Arguments.of(Upstream.V3_6, List.of(Make.GO, Make.JAVA, Make.GO)),
+                        Arguments.of(Upstream.V3_7, List.of(Make.JAVA, Make.GO, Make.JAVA))));
     }
 
     @ParameterizedTest(name = "{0}, {1}")

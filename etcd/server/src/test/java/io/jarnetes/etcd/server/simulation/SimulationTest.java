@@ -3,6 +3,7 @@ package io.jarnetes.etcd.server.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.server.simulation.checks.Happening;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
@@ -28,10 +29,10 @@ final class SimulationTest {
     @TestFactory
     Stream<DynamicTest> seeds() {
         long count = Long.getLong("simulation.seeds", SEEDS);
-        return LongStream.range(0, (count + SEEDS_A_TEST - 1) / SEEDS_A_TEST)
+        LongStream blocks = LongStream.range(0, (count + SEEDS_A_TEST - 1) / SEEDS_A_TEST);
+        return Sample.of("seeds", 4, blocks.boxed())
                 .map(block -> block * SEEDS_A_TEST)
-                .mapToObj(
-                        first -> DynamicTest.dynamicTest("seeds from " + first, () -> some(first)));
+                .map(first -> DynamicTest.dynamicTest("seeds from " + first, () -> some(first)));
     }
 
     private static void some(long first) {

@@ -2,6 +2,7 @@ package io.jarnetes.etcd.storage.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.storage.bbolt.Seeds;
 import java.util.EnumSet;
 import java.util.stream.Stream;
@@ -20,18 +21,22 @@ class MemberSimulationTest {
 
     @TestFactory
     Stream<DynamicTest> aCrashAtEveryPoint() {
-        return Seeds.of(
-                SEEDS,
-                seed -> {
-                    Scenario whole = new Scenario(seed, Scenario.Plant.NONE, Scenario.SOUND_DISK);
-                    long points = whole.run(Long.MAX_VALUE);
-                    assertThat(whole.seen())
-                            .as("the scenario of seed %d writes in all ways", seed)
-                            .isEqualTo(EnumSet.allOf(Scenario.Kind.class));
-                    for (long point = 0; point < points; point++) {
-                        new Scenario(seed, Scenario.Plant.NONE, Scenario.SOUND_DISK).run(point);
-                    }
-                });
+        Stream<DynamicTest> seeds =
+                Seeds.of(
+                        SEEDS,
+                        seed -> {
+                            Scenario whole =
+                                    new Scenario(seed, Scenario.Plant.NONE, Scenario.SOUND_DISK);
+                            long points = whole.run(Long.MAX_VALUE);
+                            assertThat(whole.seen())
+                                    .as("the scenario of seed %d writes in all ways", seed)
+                                    .isEqualTo(EnumSet.allOf(Scenario.Kind.class));
+                            for (long point = 0; point < points; point++) {
+                                new Scenario(seed, Scenario.Plant.NONE, Scenario.SOUND_DISK)
+                                        .run(point);
+                            }
+                        });
+        return Sample.of("points", 1, seeds);
     }
 
     @TestFactory

@@ -2,6 +2,7 @@ package io.jarnetes.etcd.storage.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.storage.bbolt.Db;
 import io.jarnetes.etcd.storage.bbolt.Options;
 import io.jarnetes.etcd.storage.disk.Disk;
@@ -25,7 +26,7 @@ class StorageCrashTest {
     /**
      * How many writers are killed while writing; those killed during their start aren't counted.
      */
-    private static final int KILLS = Integer.getInteger("kills", 320);
+    private static final int KILLS = Integer.getInteger("kills", Sample.isWhole() ? 320 : 120);
 
     private static final int DIRECTORIES = 2;
     private static final long LONGEST_LIFE_NANOS = 120_000_000;
