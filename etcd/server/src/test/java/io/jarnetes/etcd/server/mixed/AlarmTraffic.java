@@ -11,6 +11,7 @@ import java.util.Random;
 /** Raises alarms in the name of any member, and clears them again. */
 final class AlarmTraffic {
     private final Random random;
+    private boolean corrupt;
 
     AlarmTraffic(Random random) {
         this.random = random;
@@ -23,6 +24,7 @@ final class AlarmTraffic {
      */
     void raise(Endpoint e, List<Long> members) {
         AlarmType type = random.nextInt(3) == 0 ? AlarmType.CORRUPT : AlarmType.NOSPACE;
+        corrupt |= type == AlarmType.CORRUPT;
         e.maintenance()
                 .alarm(
                         request(
@@ -43,7 +45,13 @@ final class AlarmTraffic {
     boolean lowerAll(Endpoint e) {
         List<AlarmMember> standing = standing(e);
         standing.forEach(alarm -> lower(e, alarm));
+        corrupt = false;
         return standing.isEmpty();
+    }
+
+    /** Whether the alarm CORRUPT may be active. */
+    boolean corrupt() {
+        return corrupt;
     }
 
     private static List<AlarmMember> standing(Endpoint e) {

@@ -33,12 +33,21 @@ final class LeaseTraffic {
         this.leases = leases;
     }
 
-    void step(Endpoint e) {
+    /**
+     * @param corrupt whether the alarm CORRUPT may be active. It stops revocations, and the
+     *     keep-alive of an expired lease waits for one without a limit, at upstream's members too
+     */
+    void step(Endpoint e, boolean corrupt) {
         int what = leases.isEmpty() ? 0 : random.nextInt(8);
         switch (what) {
             case 0, 1, 2 -> grant(e);
             case 3 -> revoke(e);
-            case 4, 5 -> keepAlive(e, any());
+            case 4, 5 -> {
+                long id = any();
+                if (!corrupt) {
+                    keepAlive(e, id);
+                }
+            }
             default ->
                     e.lease()
                             .leaseTimeToLive(

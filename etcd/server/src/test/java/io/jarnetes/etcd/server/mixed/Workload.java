@@ -116,7 +116,7 @@ final class Workload {
                 case PUT -> e.kv().put(requests.put());
                 case DELETE -> e.kv().deleteRange(requests.delete());
                 case TXN -> e.kv().txn(requests.txn());
-                case LEASE -> leaseTraffic.step(e);
+                case LEASE -> leaseTraffic.step(e, alarms.corrupt());
                 case COMPACT -> compact(e);
                 case AUTH -> auth.change(e);
                 case AUTHENTICATED -> authenticated(e);
