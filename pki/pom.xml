@@ -11,6 +11,11 @@
   </parent>
   <artifactId>pki</artifactId>
 
+  <properties>
+    <!-- Only the optimising compiler makes the search for RSA keys fast. -->
+    <test.tiers>4</test.tiers>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.bouncycastle</groupId>

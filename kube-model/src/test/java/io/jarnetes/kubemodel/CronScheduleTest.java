@@ -8,6 +8,8 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,15 +83,17 @@ class CronScheduleTest {
     /** Searches minute by minute, slowly and simply, for the first one that matches all fields. */
     private static Instant scanned(String schedule, ZoneId zone, Instant after) {
         String[] fields = schedule.split(" ");
+        BitSet[] values =
+                Arrays.stream(fields).map(CronScheduleTest::values).toArray(BitSet[]::new);
         Instant at = after.truncatedTo(ChronoUnit.MINUTES).plusSeconds(60);
         for (int i = 0; i < 3 * 366 * 24 * 60; i++, at = at.plusSeconds(60)) {
             ZonedDateTime local = at.atZone(zone);
-            boolean day = matches(fields[2], local.getDayOfMonth());
-            boolean weekday = matches(fields[4], local.getDayOfWeek().getValue() % 7);
+            boolean day = values[2].get(local.getDayOfMonth());
+            boolean weekday = values[4].get(local.getDayOfWeek().getValue() % 7);
             boolean either = !fields[2].equals("*") && !fields[4].equals("*");
-            if (matches(fields[0], local.getMinute())
-                    && matches(fields[1], local.getHour())
-                    && matches(fields[3], local.getMonthValue())
+            if (values[0].get(local.getMinute())
+                    && values[1].get(local.getHour())
+                    && values[3].get(local.getMonthValue())
                     && (either ? day || weekday : day && weekday)) {
                 return at;
             }
@@ -97,16 +101,13 @@ class CronScheduleTest {
         return Instant.MAX;
     }
 
-    private static boolean matches(String field, int value) {
-        for (String part : field.split(",")) {
+    private static BitSet values(String field) {
+        BitSet values = new BitSet();
+        for (String part : field.replace("*", "0-59").split(",")) {
             String[] ends = part.split("-");
-            if (part.equals("*")
-                    || value >= Integer.parseInt(ends[0])
-                            && value <= Integer.parseInt(ends[ends.length - 1])) {
-                return true;
-            }
+            values.set(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1]) + 1);
         }
-        return false;
+        return values;
     }
 
     private static String field(SplittableRandom random, int least, int most, int open) {
