@@ -50,7 +50,8 @@ final class Main {
                     "wrong arguments; call this by hack/bench: " + Arrays.toString(args));
         }
         boolean api = words.getFirst().endsWith("apiserver");
-        Figures figures = new Figures(Path.of(words.get(1)), !api);
+        double slowness = Double.parseDouble(System.getProperty("bench.slowness", "1"));
+        Figures figures = new Figures(Path.of(words.get(1)), !api, slowness);
         List<String> chosen = words.subList(4, words.size());
         Path work = Files.createTempDirectory("jarnetes-bench");
         EventLoopGroup loops =

@@ -44,6 +44,10 @@ public final class Figures {
             return (more ? value < aim : value > aim) ? "must held" : "aim held";
         }
 
+        Target dividedBy(double divisor) {
+            return new Target(must / divisor, aim / divisor, more);
+        }
+
         String text(double number) {
             return (more ? "≥ " : "≤ ") + Figures.text(number);
         }
@@ -53,12 +57,16 @@ public final class Figures {
     private final Map<String, Target> targets = new LinkedHashMap<>();
     private final Set<String> quotients = new HashSet<>();
     private final boolean alone;
+    private final double slowness;
 
     /**
      * @param alone whether targets also apply to figures of ours only; otherwise they are all
      *     ratios
+     * @param slowness how many times slower this machine is than that of the targets; the limits of
+     *     rates that have no peer are divided by it
      */
-    public Figures(Path targetsFile, boolean alone) throws IOException {
+    public Figures(Path targetsFile, boolean alone, double slowness) throws IOException {
+        this.slowness = slowness;
         this.alone = alone;
         for (String line : Files.readAllLines(targetsFile)) {
             String[] columns = line.split("\t");
@@ -90,9 +98,14 @@ public final class Figures {
     }
 
     private @Nullable Target target(String name, Row row) {
-        return alone || !row.theirs.isEmpty() || quotients.contains(name)
-                ? targets.get(name)
-                : null;
+        Target target = targets.get(name);
+        if (target == null || !row.theirs.isEmpty() || quotients.contains(name)) {
+            return target;
+        }
+        if (!alone) {
+            return null;
+        }
+        return row.unit.startsWith("/s") ? target.dividedBy(slowness) : target;
     }
 
     private static double median(List<Double> values) {
