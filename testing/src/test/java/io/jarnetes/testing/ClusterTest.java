@@ -1,6 +1,7 @@
 package io.jarnetes.testing;
 
 import static io.fabric8.kubernetes.client.Config.fromKubeconfig;
+import static io.fabric8.kubernetes.client.Config.getKeyAlgorithm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -342,8 +343,8 @@ class ClusterTest {
 
     @Test
     void theKubeconfigHasAKeyThatOlderClientsCanRead() {
-        assertThat(fromKubeconfig(cluster.kubeconfig().toFile()).getClientKeyAlgo())
-                .isEqualTo("RSA");
+        String key = fromKubeconfig(cluster.kubeconfig().toFile()).getClientKeyData();
+        assertThat(getKeyAlgorithm(null, key)).isEqualTo("RSA");
     }
 
     @Test
