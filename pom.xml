@@ -87,8 +87,6 @@
     <argLine/>
     <!-- Most tests end before a better compiler pays; whole simulations don't. -->
     <test.tiers>1</test.tiers>
-    <!-- The file in hack/lib that configures java.util.logging in tests. -->
-    <test.logging>logging</test.logging>
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -458,7 +456,7 @@
               <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
               <!-- The tests of testing and of the examples have no logger, and needn't be told so. -->
               <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
-              <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/hack/lib/${test.logging}.properties</java.util.logging.config.file>
+              <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/hack/lib/logging.properties</java.util.logging.config.file>
             </systemPropertyVariables>
           </configuration>
         </plugin>

@@ -16,7 +16,6 @@
   <properties>
     <!-- Those who test with it may have an older Java than the control plane, which runs apart. -->
     <maven.compiler.release>17</maven.compiler.release>
-    <test.logging>logging-fabric8</test.logging>
   </properties>
 
   <dependencies>

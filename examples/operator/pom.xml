@@ -13,7 +13,6 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
-    <test.logging>logging-fabric8</test.logging>
   </properties>
 
   <dependencies>
