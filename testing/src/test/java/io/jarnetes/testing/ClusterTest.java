@@ -1,7 +1,6 @@
 package io.jarnetes.testing;
 
 import static io.fabric8.kubernetes.client.Config.fromKubeconfig;
-import static io.fabric8.kubernetes.client.Config.getKeyAlgorithm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,11 +26,17 @@ import io.kubernetes.client.openapi.ApiException;
 import io.kubernetes.client.openapi.apis.CoreV1Api;
 import io.kubernetes.client.util.Config;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.interfaces.RSAPrivateKey;
+import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -342,9 +347,12 @@ class ClusterTest {
     }
 
     @Test
-    void theKubeconfigHasAKeyThatOlderClientsCanRead() {
+    void theKubeconfigHasAKeyThatOlderClientsCanRead() throws GeneralSecurityException {
         String key = fromKubeconfig(cluster.kubeconfig().toFile()).getClientKeyData();
-        assertThat(getKeyAlgorithm(null, key)).isEqualTo("RSA");
+        String pem = new String(Base64.getDecoder().decode(key), StandardCharsets.US_ASCII);
+        byte[] encoded = Base64.getMimeDecoder().decode(pem.replaceAll("-----.*-----", ""));
+        assertThat(KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(encoded)))
+                .isInstanceOf(RSAPrivateKey.class);
     }
 
     @Test
