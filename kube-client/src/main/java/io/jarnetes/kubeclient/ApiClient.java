@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -37,6 +38,9 @@ import tools.jackson.databind.node.ObjectNode;
  * Requests to one apiserver over HTTP/2 and TLS (HTTP/1.1 where the server has no HTTP/2), as one
  * user. All requests and watches share a connection. Calls block; an interrupt ends them with
  * {@link StoppedException}.
+ *
+ * <p>At most {@value #MAX_IN_FLIGHT} requests run at a time, and further ones wait for their turn.
+ * Watches don't count, and each client that is derived from this one has its own limit.
  */
 public final class ApiClient implements AutoCloseable {
 
@@ -54,6 +58,13 @@ public final class ApiClient implements AutoCloseable {
         }
     }
 
+    /**
+     * A controller may have a thousand pods to create or bind. More requests at once wouldn't get
+     * that done sooner, but would delay everybody else's by seconds, including the renewals of
+     * leases. Unlike a limit on requests per second, this one fits machines of any speed.
+     */
+    static final int MAX_IN_FLIGHT = 16;
+
     private static final String[] PROTOCOLS = {"h2", "http/1.1"};
     private static final String JSON_TYPE = "application/json";
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
@@ -65,6 +76,7 @@ public final class ApiClient implements AutoCloseable {
     private final String userAgent;
     private final Duration timeout;
     private final boolean owner;
+    private final Semaphore turns = new Semaphore(MAX_IN_FLIGHT, true);
 
     private ApiClient(
             Transport http,
@@ -332,11 +344,26 @@ public final class ApiClient implements AutoCloseable {
         ClientRequest request =
                 new ClientRequest(
                         method, path, headers(accept, body == null ? null : contentType), body);
-        ClientResponse response = await(http.send(request), method + " " + path, timeout);
+        ClientResponse response;
+        awaitTurn();
+        try {
+            response = await(http.send(request), method + " " + path, timeout);
+        } finally {
+            turns.release();
+        }
         if (!response.successful()) {
             throw failure(response.code(), response.body());
         }
         return response.body();
+    }
+
+    private void awaitTurn() {
+        try {
+            turns.acquire();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StoppedException();
+        }
     }
 
     private static <T> T await(CompletableFuture<T> future, String what, Duration limit) {
