@@ -74,6 +74,7 @@ public final class LeaderElector {
     }
 
     LeaderElector(ApiClient client, Settings settings, Clock clock, Clock monotonic, Log log) {
+        // A derived client also doesn't wait behind the component's other requests.
         this.client = client.withTimeout(settings.renewDeadline().dividedBy(2));
         this.settings = settings;
         this.clock = clock;
@@ -145,15 +146,14 @@ public final class LeaderElector {
         return observed;
     }
 
-    private boolean tryOnce() {
+    /** Tries once to acquire or renew the lease. */
+    boolean tryOnce() {
         failure = null;
         try {
-            Lease current = observed;
-            // Our own lease is renewed without reading it first; the update fails if somebody has
-            // changed it.
-            if (current == null || !heldByUs(current)) {
-                current = readLease();
+            if (observed != null && heldByUs(observed) && renewWithoutReading(observed)) {
+                return true;
             }
+            Lease current = readLease();
             if (current == null) {
                 observe(new Lease(client.create(Resource.LEASES, settings.namespace(), fresh())));
                 return true;
@@ -170,6 +170,22 @@ public final class LeaderElector {
             failure = e.getMessage();
             log.debug("Error retrieving or renewing the lease", "err", failure);
             return false;
+        }
+    }
+
+    /**
+     * Returns false if the lease has changed since we saw it. That may be our own renewal, whose
+     * answer came too late; half the deadline is gone by then, so the caller goes on at once.
+     */
+    private boolean renewWithoutReading(Lease ours) {
+        try {
+            observe(new Lease(client.update(Resource.LEASES, renewed(ours))));
+            return true;
+        } catch (ApiException e) {
+            if (e.conflict() || e.notFound()) {
+                return false;
+            }
+            throw e;
         }
     }
 

@@ -20,6 +20,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 class LeaderElectorTest {
 
@@ -95,6 +96,30 @@ class LeaderElectorTest {
         assertThat(holder()).isEqualTo("first");
         waiting.interrupt();
         waiting.join(Duration.ofSeconds(30));
+    }
+
+    @Test
+    void leaseThatChangedUnseenIsRenewedInTheSameTry() throws Exception {
+        LeaderElector holder = elector("first");
+        holder.acquire();
+        // This is what a renewal leaves behind if its answer is lost.
+        wall.advance(Duration.ofSeconds(2));
+        elector("first").acquire();
+        wall.advance(Duration.ofSeconds(5));
+        assertThat(holder.tryOnce()).isTrue();
+        assertThat(store.get(Resource.LEASES, "kube-system", "lock").text("spec", "renewTime"))
+                .startsWith("2026-01-01T12:00:07");
+    }
+
+    @Test
+    void leaseThatAnotherHasTakenIsNotRenewed() throws Exception {
+        LeaderElector holder = elector("first");
+        holder.acquire();
+        ObjectNode taken = store.get(Resource.LEASES, "kube-system", "lock").copy();
+        taken.withObjectProperty("spec").put("holderIdentity", "second");
+        client.update(Resource.LEASES, taken);
+        holder.renew();
+        assertThat(holder()).isEqualTo("second");
     }
 
     @Test
