@@ -124,9 +124,7 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
         Map<String, Integer> counts = new HashMap<>();
         for (NodeInfo node : nodes) {
             String domain = node.labels().get(constraint.key());
-            boolean labelled =
-                    all.stream().allMatch(other -> node.labels().containsKey(other.key()));
-            if (domain == null || !labelled || !constraint.eligible().test(node)) {
+            if (domain == null || !labelled(node, all) || !constraint.eligible().test(node)) {
                 continue;
             }
             counts.merge(domain, constraint.count().applyAsInt(node), Integer::sum);
@@ -198,7 +196,12 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
     }
 
     private static boolean labelled(NodeInfo node, List<Constraint> constraints) {
-        return constraints.stream().allMatch(one -> node.labels().containsKey(one.key()));
+        for (Constraint constraint : constraints) {
+            if (!node.labels().containsKey(constraint.key())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static void add(
@@ -210,10 +213,14 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
             Snapshot cluster,
             boolean lenient) {
         boolean byHost = constraint.key().equals(HOSTNAME);
+        // Most clusters have no zones, so don't count over all nodes in vain.
+        if (nodes.stream().noneMatch(node -> node.labels().containsKey(constraint.key()))) {
+            return;
+        }
         Map<String, Integer> counts =
                 byHost ? Map.of() : domains(constraint, lenient ? List.of() : all, cluster.nodes());
         Set<String> domains = new HashSet<>();
-        for (int i = 0; i < raw.length; i++) {
+        for (int i = 0; !byHost && i < raw.length; i++) {
             if (!ignored.contains(i)) {
                 domains.add(nodes.get(i).labels().getOrDefault(constraint.key(), ""));
             }
