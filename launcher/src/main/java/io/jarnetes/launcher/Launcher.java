@@ -48,13 +48,15 @@ public final class Launcher {
     }
 
     /**
-     * Switches off two things that slow down Netty's start and that nothing here needs: it would
-     * look for the machine's hardware address, to use it in the IDs of channels, and complain if
-     * there is none; and its events would start Java's flight recorder.
+     * Switches off what slows Netty down and what nothing here needs: it would look for the
+     * machine's hardware address, to use it in the IDs of channels, and complain if there is none;
+     * its events would start Java's flight recorder; and its search for leaks would record the
+     * stacks of some buffers, and wrap them in a second class that every access has to check for.
      */
     private static void configureNetty() {
         setUnlessGiven("io.netty.machineId", "00:00:00:00:00:00");
         setUnlessGiven("io.netty.jfr.enabled", "false");
+        setUnlessGiven("io.netty.leakDetection.level", "disabled");
     }
 
     private static void setUnlessGiven(String property, String value) {
