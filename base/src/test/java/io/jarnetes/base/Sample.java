@@ -26,7 +26,7 @@ public final class Sample {
         return of(seed(), name, size, cases.toList()).stream();
     }
 
-    /** Whether everything runs, for tests that have a number of rounds instead of cases. */
+    /** Whether all cases run. A test that has rounds instead of cases then runs more of them. */
     public static boolean isWhole() {
         return seed().equals(ALL);
     }

@@ -62,8 +62,8 @@ public final class Figures {
     /**
      * @param alone whether targets also apply to figures of ours only; otherwise they are all
      *     ratios
-     * @param slowness how many times slower this machine is than that of the targets; the limits of
-     *     rates that have no peer are divided by it
+     * @param slowness 2 if this machine is half as fast as the one that the targets were set on.
+     *     Rates without a peer then need to be only half as high.
      */
     public Figures(Path targetsFile, boolean alone, double slowness) throws IOException {
         this.slowness = slowness;

@@ -138,7 +138,7 @@ public final class CommandLines {
         args.add("--enable-admission-plugins=NodeRestriction");
         args.add("--client-ca-file=" + file("ca.crt"));
         if (options.temporary()) {
-            // A first TLS handshake costs a new JVM a seventh of the time until its first test.
+            // A new JVM's first TLS handshake would delay its first test.
             args.add("--permit-plain-loopback");
             args.add("--token-auth-file=" + file("tokens.csv"));
         }

@@ -34,8 +34,8 @@ final class LeaseTraffic {
     }
 
     /**
-     * @param corrupt whether the alarm CORRUPT may be active. It stops revocations, and the
-     *     keep-alive of an expired lease waits for one without a limit, at upstream's members too
+     * @param corrupt whether the alarm CORRUPT may be active. If so, no keep-alive is sent: one for
+     *     an expired lease would never be answered, not by upstream's members either.
      */
     void step(Endpoint e, boolean corrupt) {
         int what = leases.isEmpty() ? 0 : random.nextInt(8);
