@@ -33,7 +33,7 @@ class TokensTest {
 
     /**
      * A client that logs in at one member may call another one before that has applied the login.
-     * The token contains the login's index, so the member waits until it has applied that entry.
+     * The token contains the index before the login's, so the member knows which entry to wait for.
      */
     @Test
     void aTokenIsAcceptedOnceItsLoginIsApplied() throws Exception {
@@ -48,7 +48,7 @@ class TokensTest {
             long login = member.applied() + 50;
             ListenableFuture<RangeResponse> asked =
                     KVGrpc.newFutureStub(channel)
-                            .withInterceptors(token("abcdefghijklmnop." + login))
+                            .withInterceptors(token("abcdefghijklmnop." + (login - 1)))
                             .range(RangeRequest.newBuilder().setKey(A).build());
             KVGrpc.KVBlockingStub kv =
                     KVGrpc.newBlockingStub(channel).withInterceptors(token(root));

@@ -65,12 +65,8 @@ final class AuthApplier {
         return null;
     }
 
-    /**
-     * The token contains the index of the previous entry, because that is the last one that
-     * upstream's members have noted at this point.
-     */
     private Message authenticate(InternalAuthenticateRequest r, long index) {
-        String token = auth.authenticate(r.getName(), r.getSimpleToken(), index - 1);
+        String token = auth.authenticate(r.getName(), r.getSimpleToken(), index);
         return AuthenticateResponse.newBuilder().setToken(token).build();
     }
 

@@ -179,8 +179,8 @@ public final class EtcdMember {
 
     /**
      * Completes when this member can know the caller's token; null if there is nothing to wait for.
-     * A token names the entry of its login, which other members may have applied earlier than this
-     * one. The wait is limited by the time-out of requests, because the token may be invalid.
+     * A token comes from the entry of its login, which other members may have applied earlier than
+     * this one. The wait is limited by the time-out of requests, because the token may be invalid.
      */
     public @Nullable CompletableFuture<Void> tokenKnown(Caller caller) {
         if (caller.token().isEmpty() || !stores.auth().isAuthEnabled()) {

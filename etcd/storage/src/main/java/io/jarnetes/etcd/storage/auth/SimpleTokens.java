@@ -7,8 +7,11 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tokens of 16 random letters and the index of the login's entry. Every member remembers them and,
- * by its own clock, drops those that weren't used for a while.
+ * Tokens of 16 random letters and an index. Every member remembers them and, by its own clock,
+ * drops those that weren't used for a while.
+ *
+ * <p>The index is that of the entry before the login, because that is the last one that upstream's
+ * members have noted when they apply a login.
  */
 final class SimpleTokens implements TokenProvider {
     private static final String LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
@@ -51,7 +54,7 @@ final class SimpleTokens implements TokenProvider {
     @Override
     public synchronized String assign(
             String prefix, long applyIndex, String username, long authRevision) {
-        String token = prefix + "." + Long.toUnsignedString(applyIndex);
+        String token = prefix + "." + Long.toUnsignedString(applyIndex - 1);
         if (enabled) {
             long now = nanoTime.getAsLong();
             logins.values().removeIf(login -> login.expiresNanos() - now < 0);
@@ -76,7 +79,7 @@ final class SimpleTokens implements TokenProvider {
     public long requiredIndex(String token) {
         int dot = token.indexOf('.');
         try {
-            return dot < 0 ? 0 : Long.parseUnsignedLong(token.substring(dot + 1));
+            return dot < 0 ? 0 : Long.parseUnsignedLong(token.substring(dot + 1)) + 1;
         } catch (NumberFormatException e) {
             // Not one of our tokens; info will refuse it.
             return 0;

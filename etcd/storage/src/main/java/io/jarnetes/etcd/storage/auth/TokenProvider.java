@@ -20,7 +20,7 @@ public interface TokenProvider {
      * same token, or one that all of them accept.
      *
      * @param prefix the replicated result of {@link #tokenPrefix}
-     * @param applyIndex the index of the last entry applied before the login
+     * @param applyIndex the index of the login's entry
      */
     String assign(String prefix, long applyIndex, String username, long authRevision);
 
