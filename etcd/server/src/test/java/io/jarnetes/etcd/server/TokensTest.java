@@ -57,9 +57,12 @@ class TokensTest {
             // happened before this one.
             kv.put(put);
             assertThat(asked.isDone()).isFalse();
-            while (member.applied() < login) {
+            while (member.applied() < login - 1) {
                 kv.put(put);
             }
+            kv.range(RangeRequest.newBuilder().setKey(A).build());
+            assertThat(asked.isDone()).as("answered one entry before the login").isFalse();
+            kv.put(put);
             // There was no login at that index after all.
             assertThatThrownBy(() -> asked.get(20, TimeUnit.SECONDS))
                     .hasMessageContaining("etcdserver: invalid auth token");
