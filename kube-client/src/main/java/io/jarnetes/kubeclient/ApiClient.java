@@ -179,6 +179,11 @@ public final class ApiClient implements AutoCloseable {
         return new ApiClient(http, server, token, userAgent, limit, false);
     }
 
+    /** The same client, whose requests don't wait behind this one's. */
+    public ApiClient withOwnLimit() {
+        return new ApiClient(http, server, token, userAgent, timeout, false);
+    }
+
     /** The same user with another name in managed fields. */
     public ApiClient withUserAgent(String agent) {
         return new ApiClient(http, server, token, agent, timeout, false);

@@ -55,7 +55,7 @@ class RequestLimitTest {
     @Test
     void furtherRequestsWaitForTheirTurn() throws Exception {
         askForPods(3 * MAX_IN_FLIGHT);
-        // A request that has been sent waits with a time limit.
+        // Callers that wait for a turn have no time limit; those that wait for an answer have one.
         Eventually.until("waiting callers", () -> waitingWithoutLimit() == 2 * MAX_IN_FLIGHT);
         assertThat(held).hasValue(MAX_IN_FLIGHT);
         releaseAndJoin();

@@ -66,7 +66,7 @@ final class SchedulingLoop implements Runnable {
             Log log,
             Supervisor supervisor) {
         this.client = client;
-        this.binder = new Binder(client);
+        this.binder = new Binder(client.withOwnLimit());
         this.volumes = new VolumeBinder(client);
         this.status = new PodStatus(client, pods, events, clock, log);
         this.pods = pods;

@@ -74,8 +74,7 @@ public final class LeaderElector {
     }
 
     LeaderElector(ApiClient client, Settings settings, Clock clock, Clock monotonic, Log log) {
-        // A derived client also doesn't wait behind the component's other requests.
-        this.client = client.withTimeout(settings.renewDeadline().dividedBy(2));
+        this.client = client.withOwnLimit().withTimeout(settings.renewDeadline().dividedBy(2));
         this.settings = settings;
         this.clock = clock;
         this.monotonic = monotonic;
@@ -174,8 +173,8 @@ public final class LeaderElector {
     }
 
     /**
-     * Returns false if the lease has changed since we saw it. That may be our own renewal, whose
-     * answer came too late; half the deadline is gone by then, so the caller goes on at once.
+     * Returns false if the lease has changed since we saw it. The caller must then read it at once:
+     * the change may be our own renewal that timed out, and that took half of the deadline.
      */
     private boolean renewWithoutReading(Lease ours) {
         try {
