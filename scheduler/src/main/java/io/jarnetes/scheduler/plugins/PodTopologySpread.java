@@ -204,6 +204,17 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
         return true;
     }
 
+    private static int countDomains(
+            Constraint constraint, List<NodeInfo> nodes, Set<Integer> ignored) {
+        Set<String> domains = new HashSet<>();
+        for (int i = 0; i < nodes.size(); i++) {
+            if (!ignored.contains(i)) {
+                domains.add(nodes.get(i).labels().getOrDefault(constraint.key(), ""));
+            }
+        }
+        return domains.size();
+    }
+
     private static void add(
             double[] raw,
             Set<Integer> ignored,
@@ -219,13 +230,7 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
         }
         Map<String, Integer> counts =
                 byHost ? Map.of() : domains(constraint, lenient ? List.of() : all, cluster.nodes());
-        Set<String> domains = new HashSet<>();
-        for (int i = 0; !byHost && i < raw.length; i++) {
-            if (!ignored.contains(i)) {
-                domains.add(nodes.get(i).labels().getOrDefault(constraint.key(), ""));
-            }
-        }
-        int size = byHost ? raw.length - ignored.size() : domains.size();
+        int size = byHost ? raw.length - ignored.size() : countDomains(constraint, nodes, ignored);
         double weight = Math.log(size + 2);
         for (int i = 0; i < raw.length; i++) {
             NodeInfo node = nodes.get(i);
