@@ -19,10 +19,13 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The training run for the start-up cache of {@code up} and the kube programs. It also runs
@@ -34,6 +37,12 @@ final class UpRehearsal {
     private static final long LOOK_NANOS = 20_000_000;
     private static final Pattern ENDPOINT = Pattern.compile("https://[0-9.:]+");
     private static final String NAME = "rehearsal";
+    private static final String NODE_LEASES = "kube-node-lease";
+    private static final int LEASES = 4;
+
+    /** Together often enough for the thresholds of {@code hack/lib/train}. */
+    private static final int RENEWALS = 200;
+
     private static final String DEPLOYMENT =
             """
             {"metadata": {"name": "web"},
@@ -55,7 +64,13 @@ final class UpRehearsal {
         try {
             Matcher endpoint = ENDPOINT.matcher(Files.readString(DataDirectory.envFile(dir)));
             if (endpoint.find()) {
-                firstTest(dir.resolve("pki"), endpoint.group());
+                PkiDirectory pki =
+                        new PkiDirectory(dir.resolve("pki"), Clock.systemUTC(), new SecureRandom());
+                try (ApiClient api =
+                        ApiClient.connect(KubeConfig.load(pki.kubeconfig("admin")), NAME)) {
+                    firstTest(api, pki, endpoint.group());
+                    heartbeats(api);
+                }
                 PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
                 String certificates = dir.resolve("pki/etcd").toString();
                 EtcdctlRehearsal.play(endpoint.group(), certificates, nowhere, nowhere);
@@ -67,16 +82,38 @@ final class UpRehearsal {
     }
 
     /** What most labs and tests begin with: a snapshot, and a Deployment in a new namespace. */
-    private static void firstTest(Path keys, String etcd) throws IOException {
-        PkiDirectory pki = new PkiDirectory(keys, Clock.systemUTC(), new SecureRandom());
-        try (Snapshots snapshots = new Snapshots(List.of(etcd), pki);
-                ApiClient api = ApiClient.connect(KubeConfig.load(pki.kubeconfig("admin")), NAME)) {
+    private static void firstTest(ApiClient api, PkiDirectory pki, String etcd) throws IOException {
+        try (Snapshots snapshots = new Snapshots(List.of(etcd), pki)) {
             snapshots.save(NAME);
             api.create(Resource.NAMESPACES, "", Json.of("metadata", Json.of("name", NAME)));
             await(() -> api.find(Resource.SERVICE_ACCOUNTS, NAME, "default").isPresent());
             KubeObject web = api.create(Resource.DEPLOYMENTS, NAME, Json.parse(DEPLOYMENT));
             String path = Resource.DEPLOYMENTS.path(web);
             await(() -> Trees.integer(api.get(path), 0, "status", "readyReplicas") == 2);
+        }
+    }
+
+    /**
+     * What a cluster does when nothing happens. Code that the training hasn't compiled would run in
+     * the interpreter for minutes, and then with the profiling of tier 3 for hours.
+     */
+    private static void heartbeats(ApiClient api) {
+        try (ExecutorService nodes = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int i = 0; i < LEASES; i++) {
+                ObjectNode lease = Json.of("metadata", Json.of("name", NAME + i));
+                nodes.execute(() -> renew(api, api.create(Resource.LEASES, NODE_LEASES, lease)));
+            }
+        }
+    }
+
+    private static void renew(ApiClient api, KubeObject created) {
+        KubeObject lease = created;
+        for (int i = 0; i < RENEWALS; i++) {
+            ObjectNode next = lease.copy();
+            next.withObjectProperty("spec")
+                    .put("holderIdentity", NAME)
+                    .put("renewTime", KubeObject.microTime(Clock.systemUTC().instant()));
+            lease = api.update(Resource.LEASES, next);
         }
     }
 
