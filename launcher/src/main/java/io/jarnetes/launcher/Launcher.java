@@ -47,15 +47,13 @@ public final class Launcher {
         Runtime.getRuntime().halt(status);
     }
 
-    /**
-     * Switches off what slows Netty down and what nothing here needs: it would look for the
-     * machine's hardware address, to use it in the IDs of channels, and complain if there is none;
-     * its events would start Java's flight recorder; and its search for leaks would record the
-     * stacks of some buffers, and wrap them in a second class that every access has to check for.
-     */
+    /** Switches off what slows Netty down and what nothing here needs. */
     private static void configureNetty() {
+        // For the IDs of channels it would look for a hardware address, and complain without one.
         setUnlessGiven("io.netty.machineId", "00:00:00:00:00:00");
+        // Its events would start Java's flight recorder.
         setUnlessGiven("io.netty.jfr.enabled", "false");
+        // The search for leaks wraps some buffers, which makes every access to a buffer slower.
         setUnlessGiven("io.netty.leakDetection.level", "disabled");
     }
 

@@ -35,7 +35,7 @@ final class LeaseTraffic {
 
     /**
      * @param corrupt whether the alarm CORRUPT may be active. If so, no keep-alive is sent: one for
-     *     an expired lease would never be answered, not by upstream's members either.
+     *     an expired lease would get no answer, from our members or from upstream's.
      */
     void step(Endpoint e, boolean corrupt) {
         int what = leases.isEmpty() ? 0 : random.nextInt(8);
