@@ -10,12 +10,12 @@ import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
 import io.jarnetes.etcd.server.exchange.Exchange;
 import io.jarnetes.etcd.server.exchange.HttpAsk;
 import io.jarnetes.etcd.server.exchange.Reply;
+import io.jarnetes.etcd.server.grpc.Messages;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Answers requests below {@code /v3/} by calling the gRPC services. */
@@ -23,7 +23,7 @@ public final class Gateway {
     private static final String PREFIX = "/v3/";
     private static final String METADATA_PREFIX = "grpc-metadata-";
 
-    private final Supplier<List<ServerServiceDefinition>> services;
+    private final List<ServerServiceDefinition> services;
     private final int maxMessageBytes;
     private volatile @Nullable Map<String, Method> methods;
 
@@ -36,10 +36,10 @@ public final class Gateway {
             boolean streamsResponses) {}
 
     /**
-     * @param services with their interceptors; requested when the first request arrives
+     * @param services with their interceptors
      * @param maxMessageBytes the largest size of a request in protobuf's format
      */
-    public Gateway(Supplier<List<ServerServiceDefinition>> services, int maxMessageBytes) {
+    public Gateway(List<ServerServiceDefinition> services, int maxMessageBytes) {
         this.services = services;
         this.maxMessageBytes = maxMessageBytes;
     }
@@ -87,7 +87,7 @@ public final class Gateway {
         Map<String, Method> known = methods;
         if (known == null) {
             Map<String, ServerMethodDefinition<?, ?>> definitions = new HashMap<>();
-            for (ServerServiceDefinition service : services.get()) {
+            for (ServerServiceDefinition service : services) {
                 for (ServerMethodDefinition<?, ?> method : service.getMethods()) {
                     definitions.put(method.getMethodDescriptor().getFullMethodName(), method);
                 }
@@ -240,12 +240,7 @@ public final class Gateway {
     }
 
     private Status tooLarge(long size) {
-        return Status.RESOURCE_EXHAUSTED.withDescription(
-                "grpc: received message larger than max ("
-                        + size
-                        + " vs. "
-                        + maxMessageBytes
-                        + ")");
+        return Status.RESOURCE_EXHAUSTED.withDescription(Messages.tooLarge(size, maxMessageBytes));
     }
 
     private static GatewayClient call(Method method, GatewayRequest request, Reply reply) {

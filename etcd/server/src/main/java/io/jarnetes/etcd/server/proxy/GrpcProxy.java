@@ -1,12 +1,10 @@
 package io.jarnetes.etcd.server.proxy;
 
-import io.grpc.BindableService;
 import io.grpc.MethodDescriptor;
-import io.grpc.Server;
 import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
-import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ServerCalls;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthGrpc;
@@ -20,38 +18,33 @@ import io.jarnetes.etcd.proto.etcdserverpb.MemberListResponse;
 import io.jarnetes.etcd.proto.health.HealthGrpc;
 import io.jarnetes.etcd.proto.v3electionpb.ElectionGrpc;
 import io.jarnetes.etcd.proto.v3lockpb.LockGrpc;
+import io.jarnetes.etcd.server.grpc.GrpcLimits;
+import io.jarnetes.etcd.server.grpc.GrpcServer;
+import io.jarnetes.etcd.server.grpc.Traffic;
+import io.jarnetes.etcd.server.http.HttpChannel;
 import io.jarnetes.etcd.server.http.HttpSite;
-import io.jarnetes.etcd.server.net.Sockets;
-import io.jarnetes.etcd.server.v3rpc.ClientNegotiator;
-import io.jarnetes.etcd.server.v3rpc.Connections;
 import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The proxy's port with etcd's services. Most of them forward calls unchanged. */
 final class GrpcProxy implements AutoCloseable {
-    private static final long CLOSE_MILLIS = 1_000;
-
     private final Members members;
     private final String advertised;
     private final @Nullable Registration registration;
-    private final Connections connections = new Connections();
-    private final Server server;
+    private final GrpcServer server;
+    private final int port;
 
     /** The address, and the limits for its clients. */
-    record Port(
-            InetSocketAddress address,
-            @Nullable Supplier<SslContext> tls,
-            int maxMessageBytes,
-            int maxStreams,
-            long minPingNanos) {}
+    record Port(InetSocketAddress address, @Nullable Supplier<SslContext> tls, GrpcLimits limits) {}
 
     /**
      * @param advertised the URL that clients get when they ask for the members; empty to return the
@@ -76,26 +69,11 @@ final class GrpcProxy implements AutoCloseable {
         this.registration = registration;
         RangeCache cache = new RangeCache();
         metrics.keys.from(cache::size);
-        NettyServerBuilder builder =
-                NettyServerBuilder.forAddress(port.address())
-                        .channelType(Sockets.serverChannel(loops, port.address()))
-                        .bossEventLoopGroup(loops)
-                        .workerEventLoopGroup(loops)
-                        .directExecutor()
-                        .protocolNegotiator(
-                                new ClientNegotiator(port.tls(), http, connections, log))
-                        .maxInboundMessageSize(port.maxMessageBytes())
-                        .maxConcurrentCallsPerConnection(port.maxStreams())
-                        .permitKeepAliveTime(port.minPingNanos(), TimeUnit.NANOSECONDS)
-                        .permitKeepAliveWithoutCalls(true)
-                        .intercept(Members.interceptor());
-        List<BindableService> own =
-                List.of(
-                        new KvProxy(members, namespace, cache, ordering, metrics),
-                        new WatchProxy(members, loops, namespace, metrics));
-        own.forEach(builder::addService);
+        List<ServerServiceDefinition> services = new ArrayList<>();
+        services.add(new KvProxy(members, namespace, cache, ordering, metrics).bindService());
+        services.add(new WatchProxy(members, loops, namespace, metrics).bindService());
         KeepAliveProxy keepAlives = new KeepAliveProxy(members);
-        builder.addService(
+        services.add(
                 forwarded(
                         LeaseGrpc.getServiceDescriptor(),
                         Map.of(
@@ -116,7 +94,7 @@ final class GrpcProxy implements AutoCloseable {
                                     io.grpc.stub.StreamObserver<MemberListResponse> client) ->
                                     list(client)));
         }
-        builder.addService(forwarded(ClusterGrpc.getServiceDescriptor(), cluster));
+        services.add(forwarded(ClusterGrpc.getServiceDescriptor(), cluster));
         for (ServiceDescriptor service :
                 List.of(
                         MaintenanceGrpc.getServiceDescriptor(),
@@ -124,15 +102,22 @@ final class GrpcProxy implements AutoCloseable {
                         ElectionGrpc.getServiceDescriptor(),
                         LockGrpc.getServiceDescriptor(),
                         HealthGrpc.getServiceDescriptor())) {
-            builder.addService(forwarded(service, Map.of()));
+            services.add(forwarded(service, Map.of()));
         }
-        server = builder.build();
+        services.replaceAll(
+                service -> ServerInterceptors.intercept(service, Members.interceptor()));
+        server =
+                new GrpcServer(
+                        loops,
+                        services,
+                        port.limits(),
+                        Traffic.UNCOUNTED,
+                        () -> HttpChannel.handlers(http),
+                        log);
         try {
-            server.start();
+            this.port = server.listen(port.address(), port.tls(), false);
         } catch (IOException e) {
-            Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw new IOException(
-                    "listen tcp " + port.address() + ": bind: " + cause.getMessage(), e);
+            throw new IOException("listen tcp " + port.address() + ": bind: " + e.getMessage(), e);
         }
     }
 
@@ -185,14 +170,11 @@ final class GrpcProxy implements AutoCloseable {
     }
 
     int port() {
-        return server.getPort();
+        return port;
     }
 
     @Override
-    public void close() throws InterruptedException {
-        server.shutdown();
-        connections.close(CLOSE_MILLIS);
-        server.shutdownNow();
-        server.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
+    public void close() {
+        server.close(Duration.ZERO);
     }
 }

@@ -6,6 +6,7 @@ import io.jarnetes.base.flags.Flags;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.log.ZapLog;
 import io.jarnetes.etcd.server.config.BootException;
+import io.jarnetes.etcd.server.grpc.GrpcLimits;
 import io.jarnetes.etcd.server.http.HttpListener;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
@@ -161,9 +162,13 @@ final class GrpcProxyCommand implements ProxyProgram.Command {
                                     new GrpcProxy.Port(
                                             address(own),
                                             served,
-                                            maxSend.get(),
-                                            (int) Math.min(Integer.MAX_VALUE, maxStreams.get()),
-                                            minPing.get().toNanos()),
+                                            new GrpcLimits(
+                                                    maxSend.get(),
+                                                    (int)
+                                                            Math.min(
+                                                                    Integer.MAX_VALUE,
+                                                                    maxStreams.get()),
+                                                    minPing.get())),
                                     site,
                                     log);
                     HttpListener more = metrics(runtime, served, site, log)) {

@@ -76,7 +76,7 @@ public final class Members extends Channel implements AutoCloseable {
                 : builder.sslContext(options.tls()).useTransportSecurity().build();
     }
 
-    /** Keeps a client's metadata for the calls that are made for it. */
+    /** Keeps a client's metadata for the calls that are made for it, and ends them with its own. */
     static ServerInterceptor interceptor() {
         return new ServerInterceptor() {
             @Override
@@ -89,7 +89,8 @@ public final class Members extends Channel implements AutoCloseable {
                         kept.put(key, value);
                     }
                 }
-                Context context = Context.current().withValue(CLIENT, kept);
+                Context.CancellableContext context =
+                        Context.current().withValue(CLIENT, kept).withCancellation();
                 return new SimpleForwardingServerCallListener<>(
                         Contexts.interceptCall(context, call, headers, next)) {
                     @Override
@@ -98,6 +99,20 @@ public final class Members extends Channel implements AutoCloseable {
                             super.onHalfClose();
                         } catch (StatusRuntimeException refusal) {
                             call.close(refusal.getStatus(), new Metadata());
+                        }
+                    }
+
+                    @Override
+                    public void onCancel() {
+                        try (context) {
+                            super.onCancel();
+                        }
+                    }
+
+                    @Override
+                    public void onComplete() {
+                        try (context) {
+                            super.onComplete();
                         }
                     }
                 };

@@ -1,0 +1,282 @@
+package io.jarnetes.etcd.server.grpc;
+
+import io.grpc.Attributes;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.Status;
+import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http2.Http2Error;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call, between its connection and its service. The service gets requests only when it asks for
+ * them, and gets its events one after the other on the connection's event loop. Metadata in
+ * responses isn't sent, because etcd's API has none.
+ */
+final class GrpcCall<Q, R> extends ServerCall<Q, R> {
+    private final GrpcConnection connection;
+    private final int stream;
+    private final ServerMethodDefinition<Q, R> definition;
+    private final Responses responses;
+    private volatile boolean cancelled;
+
+    // Only used on the event loop.
+    private final Requests requests;
+    private final long began;
+    private final long timeoutNanos;
+
+    /** Null before the start, and after the last event. */
+    private @Nullable Listener<Q> listener;
+
+    private boolean inListener;
+    private long wanted;
+    private boolean halfClosed;
+    private boolean toldHalfClosed;
+
+    /** Bytes that the client has sent since its window was last widened. */
+    private int received;
+
+    GrpcCall(
+            GrpcConnection connection,
+            int stream,
+            ServerMethodDefinition<Q, R> definition,
+            Requests requests,
+            long began,
+            long timeoutNanos) {
+        this.connection = connection;
+        this.stream = stream;
+        this.definition = definition;
+        this.requests = requests;
+        this.responses = new Responses(stream);
+        this.began = began;
+        this.timeoutNanos = timeoutNanos;
+    }
+
+    int stream() {
+        return stream;
+    }
+
+    Responses responses() {
+        return responses;
+    }
+
+    long nanosLeft(long now) {
+        return timeoutNanos == RequestHeaders.NO_TIMEOUT
+                ? timeoutNanos
+                : timeoutNanos - (now - began);
+    }
+
+    // Events of the connection, on the event loop
+
+    void start(Metadata headers) {
+        try {
+            listener = definition.getServerCallHandler().startCall(this, headers);
+        } catch (RuntimeException | Error e) {
+            crashed(e);
+        }
+        tell(true);
+    }
+
+    /**
+     * @param counted the bytes that count against the window, which includes padding
+     */
+    void data(ByteBuf data, int counted, boolean last) {
+        received += counted;
+        if (halfClosed) {
+            connection.reset(stream, Http2Error.STREAM_CLOSED);
+        } else if (received > GrpcConnection.WINDOW_BYTES) {
+            connection.reset(stream, Http2Error.FLOW_CONTROL_ERROR);
+        } else {
+            halfClosed = last;
+            if (listener != null) {
+                read(data);
+            }
+        }
+    }
+
+    private void read(ByteBuf data) {
+        try {
+            requests.add(data);
+            if (halfClosed) {
+                requests.end();
+            }
+            tell(false);
+        } catch (Refusal e) {
+            fail(e.status());
+        }
+    }
+
+    void widenWindow(int bytes) {
+        if (responses.widenWindow(bytes)) {
+            connection.outbox().add(this);
+        }
+    }
+
+    /** Some responses were sent. */
+    void resume() {
+        if (responses.resumes()) {
+            tell(true);
+        }
+    }
+
+    /** The trailers were sent. */
+    void completed() {
+        connection.ended(this, halfClosed);
+        tellEnd();
+    }
+
+    void expired() {
+        connection.reset(stream, Http2Error.CANCEL);
+    }
+
+    /** The stream or the connection is gone. */
+    void cancel() {
+        cancelled = true;
+        responses.discard();
+        tellEnd();
+    }
+
+    /** Tells the service what it can hear now. */
+    private void tell(boolean ready) {
+        Listener<Q> service = listener;
+        if (service == null || inListener) {
+            return;
+        }
+        inListener = true;
+        try {
+            if (ready) {
+                service.onReady();
+            }
+            tellRequests(service);
+        } catch (Refusal e) {
+            fail(e.status());
+        } catch (RuntimeException | Error e) {
+            crashed(e);
+        } finally {
+            inListener = false;
+        }
+    }
+
+    private void tellRequests(Listener<Q> service) throws Refusal {
+        while (wanted > 0 && !requests.isEmpty()) {
+            wanted--;
+            byte[] bytes = requests.take();
+            connection.server().traffic().received().accept(bytes.length);
+            service.onMessage(Messages.parse(getMethodDescriptor(), bytes));
+        }
+        if (!requests.isEmpty()) {
+            // The window isn't widened, so the client can't get far ahead of the service.
+            return;
+        }
+        if (halfClosed && !toldHalfClosed) {
+            toldHalfClosed = true;
+            service.onHalfClose();
+        } else if (!halfClosed && received >= GrpcConnection.WINDOW_UPDATE_BYTES) {
+            connection.widenWindow(stream, received);
+            received = 0;
+        }
+    }
+
+    private void tellEnd() {
+        Listener<Q> service = listener;
+        if (service == null) {
+            return;
+        }
+        listener = null;
+        try {
+            if (cancelled) {
+                service.onCancel();
+            } else {
+                service.onComplete();
+            }
+        } catch (RuntimeException | Error e) {
+            logCrash(e);
+        }
+    }
+
+    private void crashed(Throwable failure) {
+        logCrash(failure);
+        fail(Status.UNKNOWN.withDescription("the call failed unexpectedly; see the server's log"));
+    }
+
+    private void logCrash(Throwable failure) {
+        String method = getMethodDescriptor().getFullMethodName();
+        connection
+                .server()
+                .log()
+                .error("failed to handle a call", "method", method, "error", failure);
+    }
+
+    /** Ends the call with an error for the client. To the service, it is cancelled. */
+    private void fail(Status status) {
+        close(status, new Metadata());
+        cancelled = true;
+        tellEnd();
+    }
+
+    // Actions of the service, on any thread
+
+    @Override
+    public void request(int count) {
+        if (connection.channel().eventLoop().inEventLoop()) {
+            wanted += count;
+            tell(false);
+        } else {
+            connection.channel().eventLoop().execute(() -> request(count));
+        }
+    }
+
+    /** Those of a unary call wait for its response, which follows at once. */
+    @Override
+    public void sendHeaders(Metadata headers) {
+        if (!getMethodDescriptor().getType().serverSendsOneMessage() && responses.addHeaders()) {
+            connection.outbox().add(this);
+        }
+    }
+
+    /** Copies the bytes at once, because some responses refer to a transaction that ends next. */
+    @Override
+    public void sendMessage(R message) {
+        if (cancelled) {
+            return;
+        }
+        var pieces = Messages.encode(getMethodDescriptor(), message, connection.channel().alloc());
+        int bytes = 0;
+        for (int i = 0; i < pieces.size(); i++) {
+            bytes += pieces.get(i).readableBytes();
+        }
+        connection.server().traffic().sent().accept(bytes - Messages.PREFIX_BYTES);
+        if (responses.add(pieces, bytes)) {
+            connection.outbox().add(this);
+        }
+    }
+
+    @Override
+    public void close(Status status, Metadata trailers) {
+        if (responses.close(status)) {
+            connection.outbox().add(this);
+        }
+    }
+
+    @Override
+    public boolean isReady() {
+        return responses.isReady();
+    }
+
+    @Override
+    public boolean isCancelled() {
+        return cancelled;
+    }
+
+    @Override
+    public MethodDescriptor<Q, R> getMethodDescriptor() {
+        return definition.getMethodDescriptor();
+    }
+
+    @Override
+    public Attributes getAttributes() {
+        return connection.attributes();
+    }
+}

@@ -1,0 +1,386 @@
+package io.jarnetes.etcd.server.grpc;
+
+import io.grpc.Attributes;
+import io.grpc.Grpc;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.http2.DefaultHttp2FrameReader;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2FrameAdapter;
+import io.netty.handler.codec.http2.Http2FrameReader;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Settings;
+import io.netty.handler.ssl.SslHandler;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** One client's HTTP/2 connection, after the preface: reads its frames and keeps its calls. */
+final class GrpcConnection extends ChannelInboundHandlerAdapter {
+    /** How much a client may send ahead, on the connection and on each call. */
+    static final int WINDOW_BYTES = 1 << 20;
+
+    static final int WINDOW_UPDATE_BYTES = WINDOW_BYTES / 4;
+
+    /**
+     * Only data waits for the socket, so pings and refused calls could fill the memory if their
+     * client never read the answers. With this much unsent, it isn't listened to any more.
+     */
+    private static final int MAX_UNSENT_BYTES = 1 << 20;
+
+    private static final long KEEP_ALIVE_PING = 0;
+    private static final long GO_AWAY_PING = 1;
+    private static final byte[] NO_BYTES = {};
+
+    private final Channel channel;
+    private final ServerContext server;
+    private final GrpcLimits limits;
+    private final Attributes attributes;
+    private final RequestHeaders request = new RequestHeaders();
+    private final Http2FrameReader reader = new DefaultHttp2FrameReader(request.decoder());
+    private final Listener listener = new Listener();
+    private final ResponseHeaders responseHeaders = new ResponseHeaders();
+    private final Frames frames;
+    private final SendWindow window;
+    private final Pings pings;
+    private final Outbox outbox;
+    private final Map<Integer, GrpcCall<?, ?>> calls = new HashMap<>();
+    private final Deadlines deadlines;
+    private final KeepAlive keepAlive;
+
+    /** The beginning of a frame whose end hasn't arrived. */
+    private byte[] partial = NO_BYTES;
+
+    private long readAt = System.nanoTime();
+    private int received;
+    private int lastStream;
+    private State state = State.OPEN;
+
+    private enum State {
+        OPEN,
+        /** The client was told to go away, but calls that it began before may still arrive. */
+        WARNED,
+        /** Only the open calls go on. */
+        DRAINING,
+        CLOSING
+    }
+
+    GrpcConnection(Channel channel, ServerContext server) {
+        this.channel = channel;
+        this.server = server;
+        this.limits = server.limits();
+        this.attributes = attributesOf(channel);
+        this.frames = new Frames(channel);
+        this.window = new SendWindow(channel);
+        this.pings = new Pings(limits, readAt);
+        this.outbox = new Outbox(channel, frames, responseHeaders, window, pings);
+        this.deadlines = new Deadlines(channel.eventLoop(), calls.values());
+        this.keepAlive = new KeepAlive(channel, pings, () -> ping(KEEP_ALIVE_PING, false));
+    }
+
+    private static Attributes attributesOf(Channel channel) {
+        Attributes.Builder attributes =
+                Attributes.newBuilder()
+                        .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, channel.remoteAddress());
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        if (tls != null) {
+            attributes.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, tls.engine().getSession());
+        }
+        return attributes.build();
+    }
+
+    ServerContext server() {
+        return server;
+    }
+
+    Channel channel() {
+        return channel;
+    }
+
+    Attributes attributes() {
+        return attributes;
+    }
+
+    Outbox outbox() {
+        return outbox;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        Http2Settings settings =
+                new Http2Settings()
+                        .initialWindowSize(WINDOW_BYTES)
+                        .maxHeaderListSize(RequestHeaders.MAX_BYTES);
+        if (limits.maxCalls() < Integer.MAX_VALUE) {
+            settings.maxConcurrentStreams(limits.maxCalls());
+        }
+        frames.settings(settings);
+        widenWindow(0, WINDOW_BYTES - Http2CodecUtil.DEFAULT_WINDOW_SIZE);
+        keepAlive.start();
+    }
+
+    /** Copies the bytes to the heap first: there, reading a few at a time takes far less code. */
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        ByteBuf arrived = (ByteBuf) message;
+        byte[] bytes = Arrays.copyOf(partial, partial.length + arrived.readableBytes());
+        arrived.readBytes(bytes, partial.length, arrived.readableBytes());
+        arrived.release();
+        readAt = System.nanoTime();
+        pings.heard(readAt);
+        ByteBuf in = Unpooled.wrappedBuffer(bytes);
+        readFrames(ctx, in);
+        partial = in.isReadable() && state != State.CLOSING ? ByteBufUtil.getBytes(in) : NO_BYTES;
+        if (channel.bytesBeforeWritable() > MAX_UNSENT_BYTES) {
+            channel.config().setAutoRead(false);
+        }
+    }
+
+    private void readFrames(ChannelHandlerContext ctx, ByteBuf in) {
+        while (state != State.CLOSING) {
+            try {
+                reader.readFrame(ctx, in, listener);
+                return;
+            } catch (Http2Exception.StreamException e) {
+                reset(e.streamId(), e.error());
+            } catch (Http2Exception e) {
+                server.log().debug("closed a connection on client endpoint", "error", e);
+                close(e.error(), String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+        if (channel.isWritable()) {
+            channel.config().setAutoRead(true);
+            outbox.sendSoon();
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        cancelAll();
+        reader.close();
+        keepAlive.stop();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        server.log().debug("closed a connection on client endpoint", "error", cause);
+        ctx.close();
+    }
+
+    private void begin(int stream, boolean last) throws Http2Exception {
+        if (stream % 2 == 0 || stream <= lastStream) {
+            throw Http2Exception.connectionError(
+                    Http2Error.PROTOCOL_ERROR, "received an illegal stream id: %d", stream);
+        }
+        lastStream = stream;
+        if (state == State.DRAINING
+                || state == State.CLOSING
+                || calls.size() >= limits.maxCalls()) {
+            reset(stream, Http2Error.REFUSED_STREAM);
+            return;
+        }
+        try {
+            request.check();
+            long timeout = request.timeoutNanos();
+            Requests requests = new Requests(limits.maxMessageBytes(), request.isGzip());
+            GrpcCall<?, ?> call =
+                    new GrpcCall<>(
+                            this,
+                            stream,
+                            server.methods().find(request.path()),
+                            requests,
+                            readAt,
+                            timeout);
+            calls.put(stream, call);
+            if (timeout != RequestHeaders.NO_TIMEOUT) {
+                deadlines.checkAfter(timeout, readAt);
+            }
+            call.start(request.metadata());
+            if (last) {
+                call.data(Unpooled.EMPTY_BUFFER, 0, true);
+            }
+        } catch (Refusal e) {
+            frames.headers(stream, responseHeaders.trailersOnly(e.httpStatus(), e.status()), true);
+            endRequests(stream, last);
+            outbox.sendSoon();
+        }
+    }
+
+    /** Lets the client send more; stream 0 is the connection. */
+    void widenWindow(int stream, int bytes) {
+        frames.windowUpdate(stream, bytes);
+        outbox.sendSoon();
+    }
+
+    /** A call's trailers were written. */
+    void ended(GrpcCall<?, ?> call, boolean halfClosed) {
+        calls.remove(call.stream());
+        endRequests(call.stream(), halfClosed);
+        closeIfDrained();
+    }
+
+    /** After the trailers, tells a client that is still sending that it needn't. */
+    private void endRequests(int stream, boolean halfClosed) {
+        if (!halfClosed) {
+            frames.reset(stream, Http2Error.NO_ERROR);
+        }
+    }
+
+    void reset(int stream, Http2Error error) {
+        frames.reset(stream, error);
+        outbox.sendSoon();
+        cancel(stream);
+    }
+
+    private void cancel(int stream) {
+        GrpcCall<?, ?> call = calls.remove(stream);
+        if (call != null) {
+            outbox.remove(call);
+            call.cancel();
+            closeIfDrained();
+        }
+    }
+
+    private void cancelAll() {
+        state = State.CLOSING;
+        deadlines.stop();
+        List.copyOf(calls.keySet()).forEach(this::cancel);
+    }
+
+    private void ping(long data, boolean ack) {
+        frames.ping(data, ack);
+        outbox.sendSoon();
+    }
+
+    /**
+     * Asks the client to begin its further calls elsewhere, and closes when the open ones are over.
+     * Once it has answered the ping, no more calls are on their way.
+     */
+    void goAway() {
+        if (state == State.OPEN) {
+            state = State.WARNED;
+            frames.goAway(Integer.MAX_VALUE, Http2Error.NO_ERROR, "graceful_stop");
+            ping(GO_AWAY_PING, false);
+        }
+    }
+
+    private void closeIfDrained() {
+        if (state == State.DRAINING && calls.isEmpty()) {
+            cancelAll();
+            frames.flushAndClose();
+        }
+    }
+
+    private void close(Http2Error error, String why) {
+        cancelAll();
+        frames.goAway(lastStream, error, why);
+        frames.flushAndClose();
+    }
+
+    /** Frames for calls that are over are ignored, because they may have crossed the trailers. */
+    private final class Listener extends Http2FrameAdapter {
+        @Override
+        public void onHeadersRead(
+                ChannelHandlerContext ctx,
+                int stream,
+                Http2Headers headers,
+                int padding,
+                boolean last)
+                throws Http2Exception {
+            begin(stream, last);
+        }
+
+        @Override
+        public void onHeadersRead(
+                ChannelHandlerContext ctx,
+                int stream,
+                Http2Headers headers,
+                int dependency,
+                short weight,
+                boolean exclusive,
+                int padding,
+                boolean last)
+                throws Http2Exception {
+            begin(stream, last);
+        }
+
+        /** The connection's window is always widened, so that a slow call holds up no others. */
+        @Override
+        public int onDataRead(
+                ChannelHandlerContext ctx, int stream, ByteBuf data, int padding, boolean last) {
+            int counted = data.readableBytes() + padding;
+            received += counted;
+            if (received >= WINDOW_UPDATE_BYTES) {
+                widenWindow(0, received);
+                received = 0;
+            }
+            GrpcCall<?, ?> call = calls.get(stream);
+            if (call != null) {
+                call.data(data, counted, last);
+            }
+            return counted;
+        }
+
+        @Override
+        public void onRstStreamRead(ChannelHandlerContext ctx, int stream, long error) {
+            cancel(stream);
+        }
+
+        @Override
+        public void onWindowUpdateRead(ChannelHandlerContext ctx, int stream, int increment) {
+            GrpcCall<?, ?> call = calls.get(stream);
+            if (call != null) {
+                call.widenWindow(increment);
+            } else if (stream == 0) {
+                window.widen(increment);
+                outbox.sendSoon();
+            }
+        }
+
+        @Override
+        public void onSettingsRead(ChannelHandlerContext ctx, Http2Settings settings) {
+            Long tableSize = settings.headerTableSize();
+            if (tableSize != null) {
+                responseHeaders.tableSize(tableSize);
+            }
+            Integer initialWindow = settings.initialWindowSize();
+            if (initialWindow != null) {
+                window.setInitial(initialWindow);
+                calls.values().forEach(call -> call.widenWindow(0));
+            }
+            frames.settingsAck();
+            outbox.sendSoon();
+        }
+
+        @Override
+        public void onPingRead(ChannelHandlerContext ctx, long data) throws Http2Exception {
+            ping(data, true);
+            if (pings.isTooMany(readAt)) {
+                // Clients recognise this text, and ping less often afterwards.
+                throw Http2Exception.connectionError(
+                        Http2Error.ENHANCE_YOUR_CALM, "too_many_pings");
+            }
+        }
+
+        @Override
+        public void onPingAckRead(ChannelHandlerContext ctx, long data) {
+            if (data == GO_AWAY_PING && state == State.WARNED) {
+                state = State.DRAINING;
+                frames.goAway(lastStream, Http2Error.NO_ERROR, "graceful_stop");
+                outbox.sendSoon();
+                closeIfDrained();
+            }
+        }
+    }
+}

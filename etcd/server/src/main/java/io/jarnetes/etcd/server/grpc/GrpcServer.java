@@ -1,0 +1,151 @@
+package io.jarnetes.etcd.server.grpc;
+
+import io.grpc.ServerServiceDefinition;
+import io.jarnetes.base.log.Log;
+import io.jarnetes.base.tls.Tls;
+import io.jarnetes.etcd.server.net.Sockets;
+import io.jarnetes.etcd.server.tls.Rejections;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Serves gRPC, and HTTP/1.1 on the same addresses, plain or with TLS. */
+public final class GrpcServer {
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
+
+    private final EventLoopGroup loops;
+    private final ServerContext context;
+    private final @Nullable Supplier<List<ChannelHandler>> http;
+    private final List<Channel> listeners = new ArrayList<>();
+    private final Set<Channel> connections = ConcurrentHashMap.newKeySet();
+    private volatile boolean closed;
+
+    /**
+     * @param http makes the handlers for a connection that speaks another protocol; null to
+     *     disconnect those
+     */
+    public GrpcServer(
+            EventLoopGroup loops,
+            List<ServerServiceDefinition> services,
+            GrpcLimits limits,
+            Traffic traffic,
+            @Nullable Supplier<List<ChannelHandler>> http,
+            Log log) {
+        this.loops = loops;
+        this.context = new ServerContext(new Methods(services), limits, traffic, log);
+        this.http = http;
+    }
+
+    /**
+     * Listens on one more address.
+     *
+     * @param tls called for each connection; null for plain connections
+     * @param reusePort whether other sockets may listen on the same port
+     * @return the port; -1 for a Unix domain socket
+     * @throws IOException if it can't listen on the address, or the server is closed
+     */
+    public synchronized int listen(
+            SocketAddress address, @Nullable Supplier<SslContext> tls, boolean reusePort)
+            throws IOException {
+        if (closed) {
+            throw new IOException("the server is closed");
+        }
+        ServerBootstrap bootstrap =
+                Sockets.listener(reusePort)
+                        .group(loops)
+                        .channel(Sockets.serverChannel(loops, address))
+                        .childHandler(
+                                new ChannelInitializer<Channel>() {
+                                    @Override
+                                    protected void initChannel(Channel channel) {
+                                        accept(channel, tls);
+                                    }
+                                });
+        if (address instanceof InetSocketAddress) {
+            bootstrap.childOption(ChannelOption.SO_KEEPALIVE, true);
+        }
+        ChannelFuture bound = bootstrap.bind(address).awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw new IOException(bound.cause().getMessage(), bound.cause());
+        }
+        listeners.add(bound.channel());
+        return bound.channel().localAddress() instanceof InetSocketAddress ip ? ip.getPort() : -1;
+    }
+
+    private void accept(Channel channel, @Nullable Supplier<SslContext> tls) {
+        connections.add(channel);
+        channel.closeFuture().addListener(done -> connections.remove(channel));
+        if (closed) {
+            channel.close();
+            return;
+        }
+        if (tls != null) {
+            channel.pipeline()
+                    .addLast(
+                            Tls.serverHandler(tls.get(), channel.alloc()),
+                            Rejections.client(context.log()));
+        }
+        channel.pipeline().addLast(new ProtocolSniffer(context, http));
+    }
+
+    /**
+     * Stops listening, gives open calls some time to finish, and then closes the connections.
+     *
+     * <p>The remaining calls aren't reset, because clients treat that like a cancellation by their
+     * own caller, so watches, lease keep-alives and observers would end for good. A closed
+     * connection means UNAVAILABLE to them, so they continue on another member, or on this one
+     * after a restart. Upstream's members close their connections too.
+     */
+    public synchronized void close(Duration grace) {
+        closed = true;
+        listeners.forEach(Channel::close);
+        awaitClosed(listeners, CLOSE_TIMEOUT);
+        connections.forEach(channel -> channel.eventLoop().execute(() -> goAway(channel)));
+        awaitClosed(connections, grace);
+        connections.forEach(channel -> channel.eventLoop().execute(() -> closeSocket(channel)));
+        awaitClosed(connections, CLOSE_TIMEOUT);
+    }
+
+    private static void goAway(Channel channel) {
+        GrpcConnection connection = channel.pipeline().get(GrpcConnection.class);
+        if (connection != null) {
+            connection.goAway();
+        }
+    }
+
+    /** Closes a channel from its first handler, because TLS would wait until its alert is sent. */
+    private static void closeSocket(Channel channel) {
+        ChannelHandlerContext first = channel.pipeline().firstContext();
+        if (first == null) {
+            channel.close();
+        } else {
+            first.close();
+        }
+    }
+
+    private static void awaitClosed(Collection<Channel> channels, Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        for (Channel channel : channels) {
+            channel.closeFuture()
+                    .awaitUninterruptibly(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package io.jarnetes.etcd.server.grpc;
+
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import io.grpc.Drainable;
+import io.grpc.KnownLength;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.PrototypeMarshaller;
+import io.grpc.Status;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Converts messages from and to bytes. Those of protobuf are converted directly, because gRPC's
+ * marshallers would copy them through streams.
+ */
+public final class Messages {
+    /** A message on the wire begins with a flag for compression and four bytes for its length. */
+    static final int PREFIX_BYTES = 5;
+
+    /** Larger messages are kept outside the heap, where they would survive collections. */
+    private static final int SMALL_BYTES = 16 << 10;
+
+    private static final int PIECE_BYTES = 256 << 10;
+
+    private Messages() {}
+
+    /** Go's text for a request over the limit. */
+    public static String tooLarge(long bytes, int maxBytes) {
+        return "grpc: received message larger than max (" + bytes + " vs. " + maxBytes + ")";
+    }
+
+    static <Q> Q parse(MethodDescriptor<Q, ?> method, byte[] bytes) throws Refusal {
+        if (method.getRequestMarshaller() instanceof PrototypeMarshaller<Q> marshaller
+                && marshaller.getMessagePrototype() instanceof MessageLite prototype) {
+            try {
+                return marshaller
+                        .getMessageClass()
+                        .cast(prototype.getParserForType().parseFrom(bytes));
+            } catch (InvalidProtocolBufferException e) {
+                throw new Refusal(
+                        Status.INTERNAL, "grpc: error unmarshalling request: " + e.getMessage());
+            }
+        }
+        return method.parseRequest(new ByteArrayInputStream(bytes));
+    }
+
+    /** A response with its prefix, in pieces that the caller must release. */
+    static <R> List<ByteBuf> encode(
+            MethodDescriptor<?, R> method, R response, ByteBufAllocator allocator) {
+        try {
+            if (response instanceof MessageLite message) {
+                int size = message.getSerializedSize();
+                if (size <= SMALL_BYTES) {
+                    byte[] bytes = prefixed(size, size);
+                    message.writeTo(CodedOutputStream.newInstance(bytes, PREFIX_BYTES, size));
+                    return List.of(Unpooled.wrappedBuffer(bytes));
+                }
+            }
+            try (InputStream in = method.streamResponse(response)) {
+                return drain(in, allocator);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static List<ByteBuf> drain(InputStream stream, ByteBufAllocator allocator)
+            throws IOException {
+        InputStream in =
+                stream instanceof KnownLength
+                        ? stream
+                        : new ByteArrayInputStream(stream.readAllBytes());
+        int size = in.available();
+        Pieces out = new Pieces((long) PREFIX_BYTES + size, allocator);
+        try {
+            out.write(prefixed(size, 0));
+            if (in instanceof Drainable drainable) {
+                drainable.drainTo(out);
+            } else {
+                in.transferTo(out);
+            }
+            return out.pieces;
+        } catch (IOException | RuntimeException | Error e) {
+            out.pieces.forEach(ByteBuf::release);
+            throw e;
+        }
+    }
+
+    /** The prefix of a message, and room for that many bytes after it. */
+    private static byte[] prefixed(int size, int room) {
+        byte[] bytes = new byte[PREFIX_BYTES + room];
+        Frames.putInt(bytes, 1, size);
+        return bytes;
+    }
+
+    private static final class Pieces extends OutputStream {
+        private final List<ByteBuf> pieces = new ArrayList<>(1);
+        private final ByteBufAllocator allocator;
+        private ByteBuf last = Unpooled.EMPTY_BUFFER;
+        private long left;
+
+        Pieces(long size, ByteBufAllocator allocator) {
+            this.left = size;
+            this.allocator = allocator;
+        }
+
+        @Override
+        public void write(int b) throws IOException {
+            write(new byte[] {(byte) b}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            if (length > left) {
+                throw new IOException("a message is longer than its marshaller has said");
+            }
+            for (int done = 0; done < length; ) {
+                if (!last.isWritable()) {
+                    last =
+                            left <= SMALL_BYTES
+                                    ? Unpooled.wrappedBuffer(new byte[(int) left]).clear()
+                                    : allocator.directBuffer((int) Math.min(left, PIECE_BYTES));
+                    pieces.add(last);
+                }
+                int count = Math.min(length - done, last.writableBytes());
+                last.writeBytes(bytes, offset + done, count);
+                done += count;
+                left -= count;
+            }
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package io.jarnetes.etcd.server.grpc;
+
+import io.grpc.Status;
+import io.netty.buffer.ByteBuf;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Queue;
+import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
+
+/** Cuts the data of a call into messages, and keeps them until the service asks for them. */
+final class Requests {
+    private record Message(byte[] bytes, boolean compressed) {}
+
+    private final int maxBytes;
+    private final boolean gzip;
+    private final Queue<Message> whole = new ArrayDeque<>(1);
+
+    // The message that is being read: its prefix of a flag and a length, and then its body.
+    private long prefix;
+    private int prefixRead;
+    private byte @Nullable [] body;
+    private int bodyRead;
+
+    /**
+     * @param gzip whether the client has said that it may compress messages
+     */
+    Requests(int maxBytes, boolean gzip) {
+        this.maxBytes = maxBytes;
+        this.gzip = gzip;
+    }
+
+    void add(ByteBuf data) throws Refusal {
+        while (data.isReadable()) {
+            if (prefixRead < Messages.PREFIX_BYTES) {
+                readPrefix(data);
+            }
+            if (prefixRead == Messages.PREFIX_BYTES) {
+                readBody(data);
+            }
+        }
+    }
+
+    private void readPrefix(ByteBuf data) throws Refusal {
+        int available = Math.min(data.readableBytes(), Messages.PREFIX_BYTES - prefixRead);
+        if (available == Messages.PREFIX_BYTES) {
+            prefix = (long) data.readUnsignedByte() << Integer.SIZE | data.readUnsignedInt();
+        } else {
+            for (int i = 0; i < available; i++) {
+                prefix = prefix << Byte.SIZE | data.readUnsignedByte();
+            }
+        }
+        prefixRead += available;
+        if (prefixRead == Messages.PREFIX_BYTES) {
+            checkPrefix();
+        }
+    }
+
+    private long flag() {
+        return prefix >> Integer.SIZE;
+    }
+
+    private long length() {
+        return prefix & 0xffff_ffffL;
+    }
+
+    private void checkPrefix() throws Refusal {
+        if (length() > maxBytes) {
+            throw new Refusal(Status.RESOURCE_EXHAUSTED, Messages.tooLarge(length(), maxBytes));
+        }
+        if (flag() > 1) {
+            throw new Refusal(
+                    Status.INTERNAL, "grpc: received unexpected payload format " + flag());
+        }
+        if (flag() == 1 && !gzip) {
+            throw new Refusal(
+                    Status.INTERNAL, "grpc: compressed flag set with identity or empty encoding");
+        }
+    }
+
+    /** The array grows with what has arrived, so that a mere prefix can't take up memory. */
+    private void readBody(ByteBuf data) {
+        int length = (int) length();
+        int count = Math.min(data.readableBytes(), length - bodyRead);
+        byte[] bytes = body == null ? new byte[count] : body;
+        if (bytes.length < bodyRead + count) {
+            bytes = Arrays.copyOf(bytes, (int) Math.min(length, 4L * (bodyRead + count)));
+        }
+        data.readBytes(bytes, bodyRead, count);
+        bodyRead += count;
+        body = bytes;
+        if (bodyRead == length) {
+            whole.add(new Message(bytes, flag() == 1));
+            prefix = prefixRead = bodyRead = 0;
+            body = null;
+        }
+    }
+
+    /** The client has sent everything. */
+    void end() throws Refusal {
+        if (prefixRead > 0) {
+            throw new Refusal(Status.INTERNAL, "unexpected EOF");
+        }
+    }
+
+    boolean isEmpty() {
+        return whole.isEmpty();
+    }
+
+    byte[] take() throws Refusal {
+        Message message = whole.remove();
+        return message.compressed() ? decompress(message.bytes()) : message.bytes();
+    }
+
+    private byte[] decompress(byte[] compressed) throws Refusal {
+        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
+            byte[] bytes = in.readNBytes(maxBytes);
+            if (in.read() >= 0) {
+                throw new Refusal(
+                        Status.RESOURCE_EXHAUSTED,
+                        "grpc: received message after decompression larger than max " + maxBytes);
+            }
+            return bytes;
+        } catch (IOException e) {
+            throw new Refusal(
+                    Status.INTERNAL,
+                    "grpc: failed to decompress the received message: " + e.getMessage());
+        }
+    }
+}

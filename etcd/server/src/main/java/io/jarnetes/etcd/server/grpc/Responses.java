@@ -1,0 +1,148 @@
+package io.jarnetes.etcd.server.grpc;
+
+import io.grpc.Status;
+import io.netty.buffer.ByteBuf;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a service has answered to one call, and what isn't sent yet. The service adds on any thread,
+ * and the connection's {@link Outbox} writes.
+ *
+ * <p>{@code this} guards all state.
+ */
+final class Responses {
+    /** A service that streams should pause when this many bytes are waiting. */
+    private static final int ENOUGH_BYTES = 32 << 10;
+
+    /** What is left to do after a write. */
+    enum Rest {
+        /** Nothing, until the service answers again or the client widens the call's window. */
+        NOTHING,
+        /** More data could follow at once. */
+        DATA,
+        /** The trailers are written, so the call is over. */
+        ENDED
+    }
+
+    private final int stream;
+    private final Queue<ByteBuf> pieces = new ArrayDeque<>(1);
+    private long waitingBytes;
+    private @Nullable Status status;
+    private boolean headersDue;
+    private boolean headersSent;
+    private boolean over;
+
+    /** Whether the outbox will come back to this call by itself. */
+    private boolean queued;
+
+    /** Whether the service may be waiting to hear that it can send again. */
+    private boolean paused;
+
+    /** What the client has added to the connection's initial window, less what was sent. */
+    private long credit;
+
+    Responses(int stream) {
+        this.stream = stream;
+    }
+
+    // Each of the next four methods returns whether the call must now be given to the outbox.
+
+    synchronized boolean addHeaders() {
+        headersDue = true;
+        return enqueue();
+    }
+
+    synchronized boolean add(List<ByteBuf> message, int bytes) {
+        if (over || status != null) {
+            message.forEach(ByteBuf::release);
+            return false;
+        }
+        for (int i = 0; i < message.size(); i++) {
+            pieces.add(message.get(i));
+        }
+        waitingBytes += bytes;
+        paused |= waitingBytes >= ENOUGH_BYTES;
+        return addHeaders();
+    }
+
+    /** The first status counts. */
+    synchronized boolean close(Status last) {
+        if (status == null) {
+            status = last;
+        }
+        return enqueue();
+    }
+
+    synchronized boolean widenWindow(int bytes) {
+        credit += bytes;
+        return waitingBytes > 0 && enqueue();
+    }
+
+    private boolean enqueue() {
+        boolean needed = !queued && !over;
+        queued = true;
+        return needed;
+    }
+
+    synchronized boolean isReady() {
+        return waitingBytes < ENOUGH_BYTES && status == null && !over;
+    }
+
+    /** Whether the service should now hear that it can send again; true once for each pause. */
+    synchronized boolean resumes() {
+        boolean resumes = paused && isReady();
+        paused &= !resumes;
+        return resumes;
+    }
+
+    /** Writes the headers, at most one frame of data, and the trailers, as far as they are due. */
+    synchronized Rest write(Frames frames, ResponseHeaders headers, SendWindow window) {
+        if (over) {
+            return Rest.NOTHING;
+        }
+        if (headersDue && !headersSent) {
+            headersSent = true;
+            frames.headers(stream, headers.headers(), false);
+        }
+        int length = window.take(Math.min(waitingBytes, window.initial() + credit));
+        if (length > 0) {
+            writeData(frames, length);
+        }
+        if (waitingBytes == 0 && status != null) {
+            over = true;
+            frames.headers(
+                    stream,
+                    headersSent ? headers.trailers(status) : headers.trailersOnly(status),
+                    true);
+            return Rest.ENDED;
+        }
+        queued = waitingBytes > 0 && window.initial() + credit > 0;
+        return queued ? Rest.DATA : Rest.NOTHING;
+    }
+
+    private void writeData(Frames frames, int length) {
+        waitingBytes -= length;
+        credit -= length;
+        frames.data(stream, length);
+        for (int left = length; left > 0; ) {
+            ByteBuf piece = pieces.element();
+            int count = Math.min(left, piece.readableBytes());
+            frames.payload(piece, count);
+            left -= count;
+            if (!piece.isReadable()) {
+                pieces.remove().release();
+            }
+        }
+    }
+
+    /** Drops what is waiting, and everything that the service adds later. */
+    synchronized void discard() {
+        over = true;
+        pieces.forEach(ByteBuf::release);
+        pieces.clear();
+        waitingBytes = 0;
+    }
+}

@@ -1,0 +1,6 @@
+package io.jarnetes.etcd.server.grpc;
+
+import io.jarnetes.base.log.Log;
+
+/** What all connections of a server share. */
+record ServerContext(Methods methods, GrpcLimits limits, Traffic traffic, Log log) {}

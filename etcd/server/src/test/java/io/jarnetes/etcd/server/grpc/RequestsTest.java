@@ -1,0 +1,51 @@
+package io.jarnetes.etcd.server.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class RequestsTest {
+    @Test
+    void messagesAreTheSameWhereverTheFramesAreCut() throws Refusal {
+        for (int seed = 0; seed < 200; seed++) {
+            Random random = new Random(seed);
+            List<byte[]> messages = new ArrayList<>();
+            ByteBuf wire = Unpooled.buffer();
+            for (int i = 0; i < 10; i++) {
+                byte[] message = new byte[random.nextInt(1 << random.nextInt(10))];
+                random.nextBytes(message);
+                messages.add(message);
+                wire.writeByte(0).writeInt(message.length).writeBytes(message);
+            }
+            Requests requests = new Requests(1000, false);
+            while (wire.isReadable()) {
+                int length = random.nextInt(1 << random.nextInt(9));
+                requests.add(wire.readSlice(Math.min(length, wire.readableBytes())));
+            }
+            requests.end();
+            for (byte[] message : messages) {
+                assertThat(requests.take()).as("seed %d", seed).isEqualTo(message);
+            }
+            assertThat(requests.isEmpty()).isTrue();
+        }
+    }
+
+    @Test
+    void aBadPrefixIsRefusedBeforeItsMessageArrives() {
+        assertThatThrownBy(() -> add("00ffffffff"))
+                .hasMessageEndingWith("max (4294967295 vs. 1000)");
+        assertThatThrownBy(() -> add("0100000001")).hasMessageContaining("compressed flag set");
+        assertThatThrownBy(() -> add("ff00000001")).hasMessageEndingWith("payload format 255");
+    }
+
+    private static void add(String hex) throws Refusal {
+        new Requests(1000, false).add(Unpooled.wrappedBuffer(HexFormat.of().parseHex(hex)));
+    }
+}
