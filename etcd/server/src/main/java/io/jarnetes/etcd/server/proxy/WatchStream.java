@@ -40,6 +40,7 @@ final class WatchStream implements StreamObserver<WatchRequest> {
         this.metrics = metrics;
         this.client = client;
         client.setOnCancelHandler(this::leave);
+        client.setOnCloseHandler(this::leave);
         client.setOnReadyHandler(this::read);
     }
 
