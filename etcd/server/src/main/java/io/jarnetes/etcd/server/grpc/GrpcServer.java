@@ -10,10 +10,13 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
+import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.Promise;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -21,9 +24,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +39,10 @@ public final class GrpcServer {
     private final ServerContext context;
     private final @Nullable Supplier<List<ChannelHandler>> http;
     private final List<Channel> listeners = new ArrayList<>();
-    private final Set<Channel> connections = ConcurrentHashMap.newKeySet();
+
+    /** Each with a future that completes when it is closed and its services have heard of that. */
+    private final Map<Channel, Future<?>> connections = new ConcurrentHashMap<>();
+
     private volatile boolean closed;
 
     /**
@@ -91,8 +98,18 @@ public final class GrpcServer {
     }
 
     private void accept(Channel channel, @Nullable Supplier<SslContext> tls) {
-        connections.add(channel);
-        channel.closeFuture().addListener(done -> connections.remove(channel));
+        Promise<Channel> gone = channel.eventLoop().newPromise();
+        connections.put(channel, gone);
+        channel.pipeline()
+                .addLast(
+                        new ChannelInboundHandlerAdapter() {
+                            @Override
+                            public void channelUnregistered(ChannelHandlerContext ctx) {
+                                connections.remove(channel);
+                                gone.trySuccess(channel);
+                                ctx.fireChannelUnregistered();
+                            }
+                        });
         if (closed) {
             channel.close();
             return;
@@ -116,12 +133,18 @@ public final class GrpcServer {
      */
     public synchronized void close(Duration grace) {
         closed = true;
-        listeners.forEach(Channel::close);
-        awaitClosed(listeners, CLOSE_TIMEOUT);
-        connections.forEach(channel -> channel.eventLoop().execute(() -> goAway(channel)));
-        awaitClosed(connections, grace);
-        connections.forEach(channel -> channel.eventLoop().execute(() -> closeSocket(channel)));
-        awaitClosed(connections, CLOSE_TIMEOUT);
+        await(listeners.stream().map(Channel::close).toList(), CLOSE_TIMEOUT);
+        listeners.clear();
+        onEachConnection(GrpcServer::goAway);
+        await(connections.values(), grace);
+        onEachConnection(GrpcServer::closeSocket);
+        await(connections.values(), CLOSE_TIMEOUT);
+    }
+
+    private void onEachConnection(Consumer<Channel> action) {
+        for (Channel channel : connections.keySet()) {
+            channel.eventLoop().execute(() -> action.accept(channel));
+        }
     }
 
     private static void goAway(Channel channel) {
@@ -141,11 +164,10 @@ public final class GrpcServer {
         }
     }
 
-    private static void awaitClosed(Collection<Channel> channels, Duration timeout) {
+    private static void await(Collection<? extends Future<?>> futures, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
-        for (Channel channel : channels) {
-            channel.closeFuture()
-                    .awaitUninterruptibly(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        for (Future<?> future : futures) {
+            future.awaitUninterruptibly(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         }
     }
 }

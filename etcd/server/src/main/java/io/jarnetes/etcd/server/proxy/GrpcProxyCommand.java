@@ -159,16 +159,7 @@ final class GrpcProxyCommand implements ProxyProgram.Command {
                                     metrics,
                                     advertised.get(),
                                     registration,
-                                    new GrpcProxy.Port(
-                                            address(own),
-                                            served,
-                                            new GrpcLimits(
-                                                    maxSend.get(),
-                                                    (int)
-                                                            Math.min(
-                                                                    Integer.MAX_VALUE,
-                                                                    maxStreams.get()),
-                                                    minPing.get())),
+                                    new GrpcProxy.Port(address(own), served, limits()),
                                     site,
                                     log);
                     HttpListener more = metrics(runtime, served, site, log)) {
@@ -183,6 +174,11 @@ final class GrpcProxyCommand implements ProxyProgram.Command {
             }
         }
         return 0;
+    }
+
+    private GrpcLimits limits() {
+        int maxCalls = (int) Math.min(Integer.MAX_VALUE, maxStreams.get());
+        return new GrpcLimits(maxSend.get(), maxCalls, minPing.get());
     }
 
     private static InetSocketAddress address(Backend own) {

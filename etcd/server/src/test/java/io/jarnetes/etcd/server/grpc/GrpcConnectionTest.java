@@ -223,6 +223,14 @@ class GrpcConnectionTest {
         }
     }
 
+    /** After the stop, a member closes the stores that its services use. */
+    @Test
+    void whenAStopReturnsTheServicesKnowThatTheirCallsAreOver() throws Exception {
+        Manual open = begin(1);
+        server.server.close(Duration.ZERO);
+        assertThat(open.call.isCancelled()).isTrue();
+    }
+
     @Test
     void aStopServesTheCallsThatWereOnTheirWay() throws Exception {
         Manual open = begin(1);
