@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * timer for the earliest deadline instead of one for each call. Only used on the event loop.
  */
 final class Deadlines {
-    /** Calls whose deadlines are closer together than this share one look at all calls. */
+    /** A call may end this late, so that close deadlines share one check. */
     private static final long PRECISION_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final EventLoop loop;

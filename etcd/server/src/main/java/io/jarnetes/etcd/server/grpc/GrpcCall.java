@@ -138,7 +138,7 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> {
         tellEnd();
     }
 
-    /** Tells the service what it can hear now. */
+    /** Passes pending events to the service, unless it is handling one already. */
     private void tell(boolean ready) {
         Listener<Q> service = listener;
         if (service == null || inListener) {
@@ -209,7 +209,7 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> {
                 .error("failed to handle a call", "method", method, "error", failure);
     }
 
-    /** Ends the call with an error for the client. To the service, it is cancelled. */
+    /** Sends the client an error, and tells the service that the call is cancelled. */
     private void fail(Status status) {
         close(status, new Metadata());
         cancelled = true;
@@ -228,7 +228,7 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> {
         }
     }
 
-    /** Those of a unary call wait for its response, which follows at once. */
+    /** A unary call sends its headers together with the response. */
     @Override
     public void sendHeaders(Metadata headers) {
         if (!getMethodDescriptor().getType().serverSendsOneMessage() && responses.addHeaders()) {

@@ -30,8 +30,8 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter {
     static final int WINDOW_UPDATE_BYTES = WINDOW_BYTES / 4;
 
     /**
-     * Only data waits for the socket, so pings and refused calls could fill the memory if their
-     * client never read the answers. With this much unsent, it isn't listened to any more.
+     * We stop reading when this much is unsent. Flow control limits only data, so a client that
+     * never reads could otherwise fill the memory with our answers to pings and refused calls.
      */
     private static final int MAX_UNSENT_BYTES = 1 << 20;
 
@@ -126,7 +126,7 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter {
         keepAlive.start();
     }
 
-    /** Copies the bytes to the heap first: there, reading a few at a time takes far less code. */
+    /** Copies the bytes to the heap first, where small reads are much cheaper. */
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf arrived = (ByteBuf) message;
@@ -151,7 +151,7 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter {
             } catch (Http2Exception.StreamException e) {
                 reset(e.streamId(), e.error());
             } catch (Http2Exception e) {
-                server.log().debug("closed a connection on client endpoint", "error", e);
+                server.logClosed(e);
                 close(e.error(), String.valueOf(e.getMessage()));
             }
         }
@@ -174,7 +174,7 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        server.log().debug("closed a connection on client endpoint", "error", cause);
+        server.logClosed(cause);
         ctx.close();
     }
 
@@ -230,7 +230,7 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter {
         closeIfDrained();
     }
 
-    /** After the trailers, tells a client that is still sending that it needn't. */
+    /** After the trailers, tells the client to stop if it is still sending. */
     private void endRequests(int stream, boolean halfClosed) {
         if (!halfClosed) {
             frames.reset(stream, Http2Error.NO_ERROR);

@@ -40,7 +40,7 @@ public final class GrpcServer {
     private final @Nullable Supplier<List<ChannelHandler>> http;
     private final List<Channel> listeners = new ArrayList<>();
 
-    /** Each with a future that completes when it is closed and its services have heard of that. */
+    /** Each future completes once the connection is closed and its calls are cancelled. */
     private final Map<Channel, Future<?>> connections = new ConcurrentHashMap<>();
 
     private volatile boolean closed;

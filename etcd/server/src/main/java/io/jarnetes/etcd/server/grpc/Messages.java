@@ -27,7 +27,7 @@ public final class Messages {
     /** A message on the wire begins with a flag for compression and four bytes for its length. */
     static final int PREFIX_BYTES = 5;
 
-    /** Larger messages are kept outside the heap, where they would survive collections. */
+    /** Larger messages go into direct buffers, so that the garbage collector doesn't copy them. */
     private static final int SMALL_BYTES = 16 << 10;
 
     private static final int PIECE_BYTES = 256 << 10;

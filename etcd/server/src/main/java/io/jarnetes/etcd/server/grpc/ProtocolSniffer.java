@@ -51,7 +51,7 @@ final class ProtocolSniffer extends ByteToMessageDecoder {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        server.log().debug("closed a connection on client endpoint", "error", cause);
+        server.logClosed(cause);
         ctx.close();
     }
 }

@@ -81,7 +81,7 @@ final class Requests {
         }
     }
 
-    /** The array grows with what has arrived, so that a mere prefix can't take up memory. */
+    /** The array grows as data arrives, so a client can't reserve memory with just a length. */
     private void readBody(ByteBuf data) {
         int length = (int) length();
         int count = Math.min(data.readableBytes(), length - bodyRead);

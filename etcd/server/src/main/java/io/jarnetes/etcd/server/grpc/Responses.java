@@ -35,7 +35,7 @@ final class Responses {
     private boolean headersSent;
     private boolean over;
 
-    /** Whether the outbox will come back to this call by itself. */
+    /** Whether the call is in one of the outbox's queues. */
     private boolean queued;
 
     /** Whether the service may be waiting to hear that it can send again. */

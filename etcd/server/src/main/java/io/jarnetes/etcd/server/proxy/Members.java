@@ -76,7 +76,7 @@ public final class Members extends Channel implements AutoCloseable {
                 : builder.sslContext(options.tls()).useTransportSecurity().build();
     }
 
-    /** Keeps a client's metadata for the calls that are made for it, and ends them with its own. */
+    /** Passes a client's metadata to the calls to members, and cancels them when its call ends. */
     static ServerInterceptor interceptor() {
         return new ServerInterceptor() {
             @Override
