@@ -1,11 +1,16 @@
 package io.jarnetes.etcd.server.grpc;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
+import io.jarnetes.etcd.rpc.Deadlines;
+import io.jarnetes.etcd.rpc.IncomingMessages;
+import io.jarnetes.etcd.rpc.Messages;
+import io.jarnetes.etcd.rpc.Refusal;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.Http2Error;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * them, and gets its events one after the other on the connection's event loop. Metadata in
  * responses isn't sent, because etcd's API has none.
  */
-final class GrpcCall<Q, R> extends ServerCall<Q, R> {
+final class GrpcCall<Q, R> extends ServerCall<Q, R> implements Deadlines.Timed {
     private final GrpcConnection connection;
     private final int stream;
     private final ServerMethodDefinition<Q, R> definition;
@@ -23,7 +28,7 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> {
     private volatile boolean cancelled;
 
     // Only used on the event loop.
-    private final Requests requests;
+    private final IncomingMessages requests;
     private final long began;
     private final long timeoutNanos;
 
@@ -42,7 +47,7 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> {
             GrpcConnection connection,
             int stream,
             ServerMethodDefinition<Q, R> definition,
-            Requests requests,
+            IncomingMessages requests,
             long began,
             long timeoutNanos) {
         this.connection = connection;
@@ -62,10 +67,9 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> {
         return responses;
     }
 
-    long nanosLeft(long now) {
-        return timeoutNanos == RequestHeaders.NO_TIMEOUT
-                ? timeoutNanos
-                : timeoutNanos - (now - began);
+    @Override
+    public long nanosLeft(long now) {
+        return Deadlines.left(timeoutNanos, began, now);
     }
 
     // Events of the connection, on the event loop
@@ -127,7 +131,8 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> {
         tellEnd();
     }
 
-    void expired() {
+    @Override
+    public void expired() {
         connection.reset(stream, Http2Error.CANCEL);
     }
 
@@ -164,7 +169,7 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> {
             wanted--;
             byte[] bytes = requests.take();
             connection.server().traffic().received().accept(bytes.length);
-            service.onMessage(Messages.parse(getMethodDescriptor(), bytes));
+            service.onMessage(parse(bytes));
         }
         if (!requests.isEmpty()) {
             // The window isn't widened, so the client can't get far ahead of the service.
@@ -176,6 +181,15 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> {
         } else if (!halfClosed && received >= GrpcConnection.WINDOW_UPDATE_BYTES) {
             connection.widenWindow(stream, received);
             received = 0;
+        }
+    }
+
+    private Q parse(byte[] bytes) throws Refusal {
+        try {
+            return Messages.parse(getMethodDescriptor().getRequestMarshaller(), bytes);
+        } catch (InvalidProtocolBufferException e) {
+            throw new Refusal(
+                    Status.INTERNAL, "grpc: error unmarshalling request: " + e.getMessage());
         }
     }
 
@@ -242,13 +256,17 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> {
         if (cancelled) {
             return;
         }
-        var pieces = Messages.encode(getMethodDescriptor(), message, connection.channel().alloc());
+        var pieces =
+                Messages.encode(
+                        getMethodDescriptor().getResponseMarshaller(),
+                        message,
+                        connection.channel().alloc());
         int bytes = 0;
         for (int i = 0; i < pieces.size(); i++) {
             bytes += pieces.get(i).readableBytes();
         }
         connection.server().traffic().sent().accept(bytes - Messages.PREFIX_BYTES);
-        if (responses.add(pieces, bytes)) {
+        if (responses.add(pieces)) {
             connection.outbox().add(this);
         }
     }

@@ -2,28 +2,30 @@ package io.jarnetes.etcd.server.grpc;
 
 import io.grpc.Attributes;
 import io.grpc.Grpc;
+import io.jarnetes.etcd.rpc.Deadlines;
+import io.jarnetes.etcd.rpc.FrameReader;
+import io.jarnetes.etcd.rpc.Frames;
+import io.jarnetes.etcd.rpc.IncomingMessages;
+import io.jarnetes.etcd.rpc.KeepAlive;
+import io.jarnetes.etcd.rpc.Refusal;
+import io.jarnetes.etcd.rpc.SendWindow;
+import io.jarnetes.etcd.rpc.Silence;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.handler.codec.http2.DefaultHttp2FrameReader;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
-import io.netty.handler.codec.http2.Http2FrameAdapter;
-import io.netty.handler.codec.http2.Http2FrameReader;
-import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.ssl.SslHandler;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** One client's HTTP/2 connection, after the preface: reads its frames and keeps its calls. */
-final class GrpcConnection extends ChannelInboundHandlerAdapter {
+final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepAlive.Watched {
     /** How much a client may send ahead, on the connection and on each call. */
     static final int WINDOW_BYTES = 1 << 20;
 
@@ -37,15 +39,13 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter {
 
     private static final long KEEP_ALIVE_PING = 0;
     private static final long GO_AWAY_PING = 1;
-    private static final byte[] NO_BYTES = {};
 
     private final Channel channel;
     private final ServerContext server;
     private final GrpcLimits limits;
     private final Attributes attributes;
     private final RequestHeaders request = new RequestHeaders();
-    private final Http2FrameReader reader = new DefaultHttp2FrameReader(request.decoder());
-    private final Listener listener = new Listener();
+    private final FrameReader reader = new FrameReader(request, new Listener());
     private final ResponseHeaders responseHeaders = new ResponseHeaders();
     private final Frames frames;
     private final SendWindow window;
@@ -53,10 +53,8 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter {
     private final Outbox outbox;
     private final Map<Integer, GrpcCall<?, ?>> calls = new HashMap<>();
     private final Deadlines deadlines;
+    private final Silence silence;
     private final KeepAlive keepAlive;
-
-    /** The beginning of a frame whose end hasn't arrived. */
-    private byte[] partial = NO_BYTES;
 
     private long readAt = System.nanoTime();
     private int received;
@@ -79,10 +77,11 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter {
         this.attributes = attributesOf(channel);
         this.frames = new Frames(channel);
         this.window = new SendWindow(channel);
-        this.pings = new Pings(limits, readAt);
+        this.pings = new Pings(limits.minPingInterval());
         this.outbox = new Outbox(channel, frames, responseHeaders, window, pings);
         this.deadlines = new Deadlines(channel.eventLoop(), calls.values());
-        this.keepAlive = new KeepAlive(channel, pings, () -> ping(KEEP_ALIVE_PING, false));
+        this.silence = new Silence(limits.keepAlive(), limits.keepAliveTimeout(), readAt);
+        this.keepAlive = new KeepAlive(channel.eventLoop(), silence, this);
     }
 
     private static Attributes attributesOf(Channel channel) {
@@ -117,7 +116,7 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter {
         Http2Settings settings =
                 new Http2Settings()
                         .initialWindowSize(WINDOW_BYTES)
-                        .maxHeaderListSize(RequestHeaders.MAX_BYTES);
+                        .maxHeaderListSize(FrameReader.MAX_HEADER_BYTES);
         if (limits.maxCalls() < Integer.MAX_VALUE) {
             settings.maxConcurrentStreams(limits.maxCalls());
         }
@@ -126,34 +125,18 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter {
         keepAlive.start();
     }
 
-    /** Copies the bytes to the heap first, where small reads are much cheaper. */
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
-        ByteBuf arrived = (ByteBuf) message;
-        byte[] bytes = Arrays.copyOf(partial, partial.length + arrived.readableBytes());
-        arrived.readBytes(bytes, partial.length, arrived.readableBytes());
-        arrived.release();
         readAt = System.nanoTime();
-        pings.heard(readAt);
-        ByteBuf in = Unpooled.wrappedBuffer(bytes);
-        readFrames(ctx, in);
-        partial = in.isReadable() && state != State.CLOSING ? ByteBufUtil.getBytes(in) : NO_BYTES;
+        silence.heard(readAt);
+        try {
+            reader.read(ctx, (ByteBuf) message);
+        } catch (Http2Exception e) {
+            server.logClosed(e);
+            close(e.error(), String.valueOf(e.getMessage()));
+        }
         if (channel.bytesBeforeWritable() > MAX_UNSENT_BYTES) {
             channel.config().setAutoRead(false);
-        }
-    }
-
-    private void readFrames(ChannelHandlerContext ctx, ByteBuf in) {
-        while (state != State.CLOSING) {
-            try {
-                reader.readFrame(ctx, in, listener);
-                return;
-            } catch (Http2Exception.StreamException e) {
-                reset(e.streamId(), e.error());
-            } catch (Http2Exception e) {
-                server.logClosed(e);
-                close(e.error(), String.valueOf(e.getMessage()));
-            }
         }
     }
 
@@ -193,7 +176,7 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter {
         try {
             request.check();
             long timeout = request.timeoutNanos();
-            Requests requests = new Requests(limits.maxMessageBytes(), request.isGzip());
+            var requests = new IncomingMessages(limits.maxMessageBytes(), request.isGzip());
             GrpcCall<?, ?> call =
                     new GrpcCall<>(
                             this,
@@ -203,9 +186,7 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter {
                             readAt,
                             timeout);
             calls.put(stream, call);
-            if (timeout != RequestHeaders.NO_TIMEOUT) {
-                deadlines.checkAfter(timeout, readAt);
-            }
+            deadlines.checkAfter(timeout, readAt);
             call.start(request.metadata());
             if (last) {
                 call.data(Unpooled.EMPTY_BUFFER, 0, true);
@@ -258,6 +239,21 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter {
         List.copyOf(calls.keySet()).forEach(this::cancel);
     }
 
+    @Override
+    public boolean mayPing() {
+        return true;
+    }
+
+    @Override
+    public void ping() {
+        ping(KEEP_ALIVE_PING, false);
+    }
+
+    @Override
+    public void unanswered() {
+        channel.close();
+    }
+
     private void ping(long data, boolean ack) {
         frames.ping(data, ack);
         outbox.sendSoon();
@@ -289,30 +285,15 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Frames for calls that are over are ignored, because they may have crossed the trailers. */
-    private final class Listener extends Http2FrameAdapter {
+    private final class Listener extends FrameReader.Listener {
         @Override
-        public void onHeadersRead(
-                ChannelHandlerContext ctx,
-                int stream,
-                Http2Headers headers,
-                int padding,
-                boolean last)
-                throws Http2Exception {
+        protected void onHeaders(int stream, boolean last) throws Http2Exception {
             begin(stream, last);
         }
 
         @Override
-        public void onHeadersRead(
-                ChannelHandlerContext ctx,
-                int stream,
-                Http2Headers headers,
-                int dependency,
-                short weight,
-                boolean exclusive,
-                int padding,
-                boolean last)
-                throws Http2Exception {
-            begin(stream, last);
+        protected void onStreamError(int stream, Http2Error error) {
+            reset(stream, error);
         }
 
         /** The connection's window is always widened, so that a slow call holds up no others. */

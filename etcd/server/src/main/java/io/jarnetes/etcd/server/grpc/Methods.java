@@ -3,6 +3,7 @@ package io.jarnetes.etcd.server.grpc;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
+import io.jarnetes.etcd.rpc.Refusal;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,11 +1,15 @@
 package io.jarnetes.etcd.server.grpc;
 
+import static io.jarnetes.etcd.rpc.Frames.PREFACE;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -14,14 +18,29 @@ import org.jspecify.annotations.Nullable;
  * which goes to gRPC, or HTTP/1.1. It then removes itself, which passes on the bytes it has read.
  */
 final class ProtocolSniffer extends ByteToMessageDecoder {
-    private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
+    /** A connection that hasn't shown its protocol by then is closed, like in Go's gRPC. */
+    private static final long TIMEOUT_SECONDS = 120;
 
     private final ServerContext server;
     private final @Nullable Supplier<List<ChannelHandler>> http;
+    private @Nullable Future<?> timer;
 
     ProtocolSniffer(ServerContext server, @Nullable Supplier<List<ChannelHandler>> http) {
         this.server = server;
         this.http = http;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        timer = ctx.executor().schedule(() -> ctx.close(), TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Also called when the connection is closed. */
+    @Override
+    protected void handlerRemoved0(ChannelHandlerContext ctx) {
+        if (timer != null) {
+            timer.cancel(false);
+        }
     }
 
     @Override

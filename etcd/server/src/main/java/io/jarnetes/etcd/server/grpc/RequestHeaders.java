@@ -3,26 +3,17 @@ package io.jarnetes.etcd.server.grpc;
 import io.grpc.InternalMetadata;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.jarnetes.etcd.rpc.Deadlines;
+import io.jarnetes.etcd.rpc.FrameReader;
+import io.jarnetes.etcd.rpc.Refusal;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http2.DefaultHttp2Headers;
-import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
-import io.netty.handler.codec.http2.Http2Headers;
-import io.netty.handler.codec.http2.Http2HeadersDecoder;
 import io.netty.util.AsciiString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The headers of the call that a connection has read last. They are picked out while Netty decodes
- * them, which saves building a map for each call.
- */
-final class RequestHeaders {
-    /** The same limit as in Go's gRPC. Tokens of identity providers can be long. */
-    static final int MAX_BYTES = 16 << 20;
-
-    static final long NO_TIMEOUT = Long.MAX_VALUE;
-
+/** The headers of the call that a connection has read last. */
+final class RequestHeaders implements FrameReader.HeaderSink {
     private static final int MAX_TIMEOUT_DIGITS = 8;
     private static final String GRPC = "application/grpc";
 
@@ -35,28 +26,14 @@ final class RequestHeaders {
     private String encoding = "";
     private String timeout = "";
 
-    /** A decoder that puts each block of headers here. */
-    Http2HeadersDecoder decoder() {
-        Http2Headers sink =
-                new DefaultHttp2Headers(false) {
-                    @Override
-                    public Http2Headers add(CharSequence name, CharSequence value) {
-                        take(name, value);
-                        return this;
-                    }
-                };
-        return new DefaultHttp2HeadersDecoder(false, MAX_BYTES) {
-            @Override
-            protected Http2Headers newHeaders() {
-                metadata.clear();
-                path = method = contentType = encoding = timeout = "";
-                return sink;
-            }
-        };
+    @Override
+    public void clear() {
+        metadata.clear();
+        path = method = contentType = encoding = timeout = "";
     }
 
-    /** Most headers come from HPACK's tables, where Netty keeps their strings, so this is cheap. */
-    private void take(CharSequence name, CharSequence value) {
+    @Override
+    public void add(CharSequence name, CharSequence value) {
         switch (name.toString()) {
             case ":path" -> path = value.toString();
             case ":method" -> method = value.toString();
@@ -111,10 +88,10 @@ final class RequestHeaders {
                 : InternalMetadata.newMetadata(metadata.toArray(new byte[metadata.size()][]));
     }
 
-    /** How long the client waits for the call, or {@link #NO_TIMEOUT}. */
+    /** How long the client waits for the call, or {@link Deadlines#NEVER}. */
     long timeoutNanos() throws Refusal {
         if (timeout.isEmpty()) {
-            return NO_TIMEOUT;
+            return Deadlines.NEVER;
         }
         int digits = timeout.length() - 1;
         if (digits == 0 || digits > MAX_TIMEOUT_DIGITS) {

@@ -1,10 +1,11 @@
 package io.jarnetes.etcd.server.grpc;
 
 import io.grpc.Status;
+import io.jarnetes.etcd.rpc.Frames;
+import io.jarnetes.etcd.rpc.OutgoingData;
+import io.jarnetes.etcd.rpc.SendWindow;
 import io.netty.buffer.ByteBuf;
-import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +29,7 @@ final class Responses {
     }
 
     private final int stream;
-    private final Queue<ByteBuf> pieces = new ArrayDeque<>(1);
-    private long waitingBytes;
+    private final OutgoingData data = new OutgoingData();
     private @Nullable Status status;
     private boolean headersDue;
     private boolean headersSent;
@@ -40,9 +40,6 @@ final class Responses {
 
     /** Whether the service may be waiting to hear that it can send again. */
     private boolean paused;
-
-    /** What the client has added to the connection's initial window, less what was sent. */
-    private long credit;
 
     Responses(int stream) {
         this.stream = stream;
@@ -55,16 +52,13 @@ final class Responses {
         return enqueue();
     }
 
-    synchronized boolean add(List<ByteBuf> message, int bytes) {
+    synchronized boolean add(List<ByteBuf> message) {
         if (over || status != null) {
             message.forEach(ByteBuf::release);
             return false;
         }
-        for (int i = 0; i < message.size(); i++) {
-            pieces.add(message.get(i));
-        }
-        waitingBytes += bytes;
-        paused |= waitingBytes >= ENOUGH_BYTES;
+        data.add(message);
+        paused |= data.bytes() >= ENOUGH_BYTES;
         return addHeaders();
     }
 
@@ -77,8 +71,8 @@ final class Responses {
     }
 
     synchronized boolean widenWindow(int bytes) {
-        credit += bytes;
-        return waitingBytes > 0 && enqueue();
+        data.widenWindow(bytes);
+        return data.bytes() > 0 && enqueue();
     }
 
     private boolean enqueue() {
@@ -88,7 +82,7 @@ final class Responses {
     }
 
     synchronized boolean isReady() {
-        return waitingBytes < ENOUGH_BYTES && status == null && !over;
+        return data.bytes() < ENOUGH_BYTES && status == null && !over;
     }
 
     /** Whether the service should now hear that it can send again; true once for each pause. */
@@ -107,11 +101,8 @@ final class Responses {
             headersSent = true;
             frames.headers(stream, headers.headers(), false);
         }
-        int length = window.take(Math.min(waitingBytes, window.initial() + credit));
-        if (length > 0) {
-            writeData(frames, length);
-        }
-        if (waitingBytes == 0 && status != null) {
+        data.write(frames, stream, window, false);
+        if (data.bytes() == 0 && status != null) {
             over = true;
             frames.headers(
                     stream,
@@ -119,30 +110,13 @@ final class Responses {
                     true);
             return Rest.ENDED;
         }
-        queued = waitingBytes > 0 && window.initial() + credit > 0;
+        queued = data.sendable(window) > 0;
         return queued ? Rest.DATA : Rest.NOTHING;
-    }
-
-    private void writeData(Frames frames, int length) {
-        waitingBytes -= length;
-        credit -= length;
-        frames.data(stream, length);
-        for (int left = length; left > 0; ) {
-            ByteBuf piece = pieces.element();
-            int count = Math.min(left, piece.readableBytes());
-            frames.payload(piece, count);
-            left -= count;
-            if (!piece.isReadable()) {
-                pieces.remove().release();
-            }
-        }
     }
 
     /** Drops what is waiting, and everything that the service adds later. */
     synchronized void discard() {
         over = true;
-        pieces.forEach(ByteBuf::release);
-        pieces.clear();
-        waitingBytes = 0;
+        data.discard();
     }
 }

@@ -1,23 +1,21 @@
-package io.jarnetes.etcd.server.grpc;
+package io.jarnetes.etcd.rpc;
 
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import io.grpc.Drainable;
-import io.grpc.KnownLength;
-import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
-import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Converts messages from and to bytes. Those of protobuf are converted directly, because gRPC's
@@ -25,7 +23,7 @@ import java.util.List;
  */
 public final class Messages {
     /** A message on the wire begins with a flag for compression and four bytes for its length. */
-    static final int PREFIX_BYTES = 5;
+    public static final int PREFIX_BYTES = 5;
 
     /** Larger messages go into direct buffers, so that the garbage collector doesn't copy them. */
     private static final int SMALL_BYTES = 16 << 10;
@@ -39,26 +37,26 @@ public final class Messages {
         return "grpc: received message larger than max (" + bytes + " vs. " + maxBytes + ")";
     }
 
-    static <Q> Q parse(MethodDescriptor<Q, ?> method, byte[] bytes) throws Refusal {
-        if (method.getRequestMarshaller() instanceof PrototypeMarshaller<Q> marshaller
-                && marshaller.getMessagePrototype() instanceof MessageLite prototype) {
-            try {
-                return marshaller
-                        .getMessageClass()
-                        .cast(prototype.getParserForType().parseFrom(bytes));
-            } catch (InvalidProtocolBufferException e) {
-                throw new Refusal(
-                        Status.INTERNAL, "grpc: error unmarshalling request: " + e.getMessage());
-            }
-        }
-        return method.parseRequest(new ByteArrayInputStream(bytes));
+    /**
+     * @param marshaller one of protobuf's
+     */
+    public static <T> T parse(Marshaller<T> marshaller, byte[] bytes)
+            throws InvalidProtocolBufferException {
+        PrototypeMarshaller<T> protobuf = (PrototypeMarshaller<T>) marshaller;
+        MessageLite prototype =
+                (MessageLite) Objects.requireNonNull(protobuf.getMessagePrototype());
+        return protobuf.getMessageClass().cast(prototype.getParserForType().parseFrom(bytes));
     }
 
-    /** A response with its prefix, in pieces that the caller must release. */
-    static <R> List<ByteBuf> encode(
-            MethodDescriptor<?, R> method, R response, ByteBufAllocator allocator) {
+    /**
+     * A message with its prefix, in pieces that the caller must release.
+     *
+     * @param marshaller its streams must know their length, and be {@link Drainable}
+     */
+    public static <T> List<ByteBuf> encode(
+            Marshaller<T> marshaller, T content, ByteBufAllocator allocator) {
         try {
-            if (response instanceof MessageLite message) {
+            if (content instanceof MessageLite message) {
                 int size = message.getSerializedSize();
                 if (size <= SMALL_BYTES) {
                     byte[] bytes = prefixed(size, size);
@@ -66,7 +64,7 @@ public final class Messages {
                     return List.of(Unpooled.wrappedBuffer(bytes));
                 }
             }
-            try (InputStream in = method.streamResponse(response)) {
+            try (InputStream in = marshaller.stream(content)) {
                 return drain(in, allocator);
             }
         } catch (IOException e) {
@@ -74,21 +72,13 @@ public final class Messages {
         }
     }
 
-    private static List<ByteBuf> drain(InputStream stream, ByteBufAllocator allocator)
+    private static List<ByteBuf> drain(InputStream in, ByteBufAllocator allocator)
             throws IOException {
-        InputStream in =
-                stream instanceof KnownLength
-                        ? stream
-                        : new ByteArrayInputStream(stream.readAllBytes());
         int size = in.available();
         Pieces out = new Pieces((long) PREFIX_BYTES + size, allocator);
         try {
             out.write(prefixed(size, 0));
-            if (in instanceof Drainable drainable) {
-                drainable.drainTo(out);
-            } else {
-                in.transferTo(out);
-            }
+            ((Drainable) in).drainTo(out);
             return out.pieces;
         } catch (IOException | RuntimeException | Error e) {
             out.pieces.forEach(ByteBuf::release);

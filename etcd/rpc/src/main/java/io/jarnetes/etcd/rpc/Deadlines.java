@@ -1,4 +1,4 @@
-package io.jarnetes.etcd.server.grpc;
+package io.jarnetes.etcd.rpc;
 
 import io.netty.channel.EventLoop;
 import java.util.Collection;
@@ -8,15 +8,26 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the calls of a connection whose time is up. Nearly all calls end in time, so there is one
- * timer for the earliest deadline instead of one for each call. Only used on the event loop.
+ * Ends the calls whose time is up. Nearly all calls end in time, so there is one timer for the
+ * earliest deadline instead of one for each call. Only used on the event loop.
  */
-final class Deadlines {
+public final class Deadlines {
     /** A call may end this late, so that close deadlines share one check. */
     private static final long PRECISION_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+    /** The time-out of a call that has none. */
+    public static final long NEVER = Long.MAX_VALUE;
+
+    /** A call that may have a deadline. */
+    public interface Timed {
+        /** How long it may still take, or {@link #NEVER}. */
+        long nanosLeft(long now);
+
+        void expired();
+    }
+
     private final EventLoop loop;
-    private final Collection<GrpcCall<?, ?>> calls;
+    private final Collection<? extends Timed> calls;
     private @Nullable Future<?> timer;
     private long timerSet;
     private long timerNanos;
@@ -24,13 +35,21 @@ final class Deadlines {
     /**
      * @param calls a view of the open calls
      */
-    Deadlines(EventLoop loop, Collection<GrpcCall<?, ?>> calls) {
+    public Deadlines(EventLoop loop, Collection<? extends Timed> calls) {
         this.loop = loop;
         this.calls = calls;
     }
 
-    /** Makes sure that the calls are checked after that time. */
-    void checkAfter(long nanos, long now) {
+    /** What is left of a time-out, which may be {@link #NEVER}. */
+    public static long left(long timeoutNanos, long began, long now) {
+        return timeoutNanos == NEVER ? NEVER : timeoutNanos - (now - began);
+    }
+
+    /** Makes sure that the calls are checked after that time, unless it is {@link #NEVER}. */
+    public void checkAfter(long nanos, long now) {
+        if (nanos == NEVER) {
+            return;
+        }
         if (timer == null || nanos < timerNanos - (now - timerSet) - PRECISION_NANOS) {
             stop();
             timerSet = now;
@@ -42,17 +61,17 @@ final class Deadlines {
     private void check() {
         timer = null;
         long now = System.nanoTime();
-        for (GrpcCall<?, ?> call : List.copyOf(calls)) {
+        for (Timed call : List.copyOf(calls)) {
             long left = call.nanosLeft(now);
             if (left <= 0) {
                 call.expired();
-            } else if (left != RequestHeaders.NO_TIMEOUT) {
+            } else {
                 checkAfter(left, now);
             }
         }
     }
 
-    void stop() {
+    public void stop() {
         if (timer != null) {
             timer.cancel(false);
             timer = null;

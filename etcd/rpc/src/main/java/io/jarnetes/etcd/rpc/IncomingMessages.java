@@ -1,4 +1,4 @@
-package io.jarnetes.etcd.server.grpc;
+package io.jarnetes.etcd.rpc;
 
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
@@ -11,8 +11,8 @@ import java.util.Queue;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Cuts the data of a call into messages, and keeps them until the service asks for them. */
-final class Requests {
+/** Cuts the data of a call into messages, and keeps them until they are taken. */
+public final class IncomingMessages {
     private record Message(byte[] bytes, boolean compressed) {}
 
     private final int maxBytes;
@@ -26,14 +26,14 @@ final class Requests {
     private int bodyRead;
 
     /**
-     * @param gzip whether the client has said that it may compress messages
+     * @param gzip whether the other side has said that it may compress messages
      */
-    Requests(int maxBytes, boolean gzip) {
+    public IncomingMessages(int maxBytes, boolean gzip) {
         this.maxBytes = maxBytes;
         this.gzip = gzip;
     }
 
-    void add(ByteBuf data) throws Refusal {
+    public void add(ByteBuf data) throws Refusal {
         while (data.isReadable()) {
             if (prefixRead < Messages.PREFIX_BYTES) {
                 readPrefix(data);
@@ -46,12 +46,8 @@ final class Requests {
 
     private void readPrefix(ByteBuf data) throws Refusal {
         int available = Math.min(data.readableBytes(), Messages.PREFIX_BYTES - prefixRead);
-        if (available == Messages.PREFIX_BYTES) {
-            prefix = (long) data.readUnsignedByte() << Integer.SIZE | data.readUnsignedInt();
-        } else {
-            for (int i = 0; i < available; i++) {
-                prefix = prefix << Byte.SIZE | data.readUnsignedByte();
-            }
+        for (int i = 0; i < available; i++) {
+            prefix = prefix << Byte.SIZE | data.readUnsignedByte();
         }
         prefixRead += available;
         if (prefixRead == Messages.PREFIX_BYTES) {
@@ -81,7 +77,7 @@ final class Requests {
         }
     }
 
-    /** The array grows as data arrives, so a client can't reserve memory with just a length. */
+    /** The array grows as data arrives, so nobody can reserve memory with just a length. */
     private void readBody(ByteBuf data) {
         int length = (int) length();
         int count = Math.min(data.readableBytes(), length - bodyRead);
@@ -99,18 +95,18 @@ final class Requests {
         }
     }
 
-    /** The client has sent everything. */
-    void end() throws Refusal {
+    /** The other side has sent everything. */
+    public void end() throws Refusal {
         if (prefixRead > 0) {
             throw new Refusal(Status.INTERNAL, "unexpected EOF");
         }
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return whole.isEmpty();
     }
 
-    byte[] take() throws Refusal {
+    public byte[] take() throws Refusal {
         Message message = whole.remove();
         return message.compressed() ? decompress(message.bytes()) : message.bytes();
     }

@@ -1,15 +1,15 @@
-package io.jarnetes.etcd.server.grpc;
+package io.jarnetes.etcd.rpc;
 
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 
-/** How much data a connection may send now: what its client allows, and its socket takes. */
-final class SendWindow {
+/** How much data a connection may send now: what the other side allows, and its socket takes. */
+public final class SendWindow {
     private final Channel channel;
     private long bytes = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
     private int initial = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
 
-    SendWindow(Channel channel) {
+    public SendWindow(Channel channel) {
         this.channel = channel;
     }
 
@@ -18,15 +18,15 @@ final class SendWindow {
         return initial;
     }
 
-    void setInitial(int size) {
+    public void setInitial(int size) {
         initial = size;
     }
 
-    void widen(int increment) {
+    public void widen(int increment) {
         bytes += increment;
     }
 
-    boolean isOpen() {
+    public boolean isOpen() {
         return bytes > 0 && channel.isWritable();
     }
 

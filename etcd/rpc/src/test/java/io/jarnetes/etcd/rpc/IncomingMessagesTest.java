@@ -1,4 +1,4 @@
-package io.jarnetes.etcd.server.grpc;
+package io.jarnetes.etcd.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class RequestsTest {
+class IncomingMessagesTest {
     @Test
     void messagesAreTheSameWhereverTheFramesAreCut() throws Refusal {
         for (int seed = 0; seed < 200; seed++) {
@@ -24,16 +24,16 @@ class RequestsTest {
                 messages.add(message);
                 wire.writeByte(0).writeInt(message.length).writeBytes(message);
             }
-            Requests requests = new Requests(1000, false);
+            IncomingMessages incoming = new IncomingMessages(1000, false);
             while (wire.isReadable()) {
                 int length = random.nextInt(1 << random.nextInt(9));
-                requests.add(wire.readSlice(Math.min(length, wire.readableBytes())));
+                incoming.add(wire.readSlice(Math.min(length, wire.readableBytes())));
             }
-            requests.end();
+            incoming.end();
             for (byte[] message : messages) {
-                assertThat(requests.take()).as("seed %d", seed).isEqualTo(message);
+                assertThat(incoming.take()).as("seed %d", seed).isEqualTo(message);
             }
-            assertThat(requests.isEmpty()).isTrue();
+            assertThat(incoming.isEmpty()).isTrue();
         }
     }
 
@@ -46,6 +46,6 @@ class RequestsTest {
     }
 
     private static void add(String hex) throws Refusal {
-        new Requests(1000, false).add(Unpooled.wrappedBuffer(HexFormat.of().parseHex(hex)));
+        new IncomingMessages(1000, false).add(Unpooled.wrappedBuffer(HexFormat.of().parseHex(hex)));
     }
 }

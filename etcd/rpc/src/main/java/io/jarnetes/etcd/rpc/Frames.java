@@ -1,4 +1,4 @@
-package io.jarnetes.etcd.server.grpc;
+package io.jarnetes.etcd.rpc;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -17,8 +17,10 @@ import java.util.Map;
  * Writes the frames of HTTP/2 (RFC 9113). They are collected in an array, so that the channel gets
  * one buffer for many of them. Only used on the connection's event loop.
  */
-final class Frames {
-    /** The size of a frame's payload that every client accepts. */
+public final class Frames {
+    public static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
+
+    /** The size of a frame's payload that every implementation accepts. */
     static final int MAX_PAYLOAD = Http2CodecUtil.DEFAULT_MAX_FRAME_SIZE;
 
     private static final int SETTING_BYTES = 6;
@@ -31,11 +33,16 @@ final class Frames {
     private byte[] bytes = new byte[FIRST_BYTES];
     private int size;
 
-    Frames(Channel channel) {
+    public Frames(Channel channel) {
         this.channel = channel;
     }
 
-    void settings(Http2Settings settings) {
+    /** The first bytes of a client. */
+    public void preface() {
+        put(PREFACE.getBytes(StandardCharsets.US_ASCII), 0, PREFACE.length());
+    }
+
+    public void settings(Http2Settings settings) {
         begin(Http2FrameTypes.SETTINGS, 0, 0, settings.size() * SETTING_BYTES);
         for (Map.Entry<Character, Long> setting : settings.entrySet()) {
             char key = setting.getKey();
@@ -44,27 +51,27 @@ final class Frames {
         }
     }
 
-    void settingsAck() {
+    public void settingsAck() {
         begin(Http2FrameTypes.SETTINGS, Http2Flags.ACK, 0, 0);
     }
 
-    void ping(long data, boolean ack) {
+    public void ping(long data, boolean ack) {
         begin(Http2FrameTypes.PING, ack ? Http2Flags.ACK : 0, 0, Long.BYTES);
         put((int) (data >> Integer.SIZE));
         put((int) data);
     }
 
-    void windowUpdate(int stream, int increment) {
+    public void windowUpdate(int stream, int increment) {
         begin(Http2FrameTypes.WINDOW_UPDATE, 0, stream, Integer.BYTES);
         put(increment);
     }
 
-    void reset(int stream, Http2Error error) {
+    public void reset(int stream, Http2Error error) {
         begin(Http2FrameTypes.RST_STREAM, 0, stream, Integer.BYTES);
         put((int) error.code());
     }
 
-    void goAway(int lastStream, Http2Error error, String why) {
+    public void goAway(int lastStream, Http2Error error, String why) {
         byte[] text = why.getBytes(StandardCharsets.UTF_8);
         begin(Http2FrameTypes.GO_AWAY, 0, 0, 2 * Integer.BYTES + text.length);
         put(lastStream);
@@ -75,7 +82,7 @@ final class Frames {
     /**
      * @param last whether the stream ends with these headers
      */
-    void headers(int stream, byte[] block, boolean last) {
+    public void headers(int stream, byte[] block, boolean last) {
         byte type = Http2FrameTypes.HEADERS;
         int flags = last ? Http2Flags.END_STREAM : 0;
         int at = 0;
@@ -89,9 +96,13 @@ final class Frames {
         put(block, at, block.length - at);
     }
 
-    /** Begins a frame of data; {@link #payload} must then be given exactly that many bytes. */
-    void data(int stream, int length) {
-        begin(Http2FrameTypes.DATA, 0, stream, length);
+    /**
+     * Begins a frame of data; {@link #payload} must then be given exactly that many bytes.
+     *
+     * @param last whether the stream ends with this frame
+     */
+    void data(int stream, int length, boolean last) {
+        begin(Http2FrameTypes.DATA, last ? Http2Flags.END_STREAM : 0, stream, length);
     }
 
     /** Takes bytes from a piece of a message. Those outside the heap are sent without a copy. */
@@ -106,7 +117,7 @@ final class Frames {
         }
     }
 
-    void flush() {
+    public void flush() {
         handOver();
         if (bytes.length > KEPT_BYTES) {
             bytes = new byte[KEPT_BYTES];
@@ -115,7 +126,7 @@ final class Frames {
     }
 
     /** Closes the connection once everything is sent. */
-    void flushAndClose() {
+    public void flushAndClose() {
         handOver();
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }

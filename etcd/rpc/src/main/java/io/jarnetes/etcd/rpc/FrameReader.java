@@ -1,0 +1,128 @@
+package io.jarnetes.etcd.rpc;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http2.DefaultHttp2FrameReader;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2FrameAdapter;
+import io.netty.handler.codec.http2.Http2FrameReader;
+import io.netty.handler.codec.http2.Http2Headers;
+import java.util.Arrays;
+
+/** Cuts the bytes of a connection into frames, with Netty's parser. */
+public final class FrameReader {
+    /** The same limit as in Go's gRPC. Tokens of identity providers can be long. */
+    public static final int MAX_HEADER_BYTES = 16 << 20;
+
+    private static final byte[] NO_BYTES = {};
+
+    private final Http2FrameReader parser;
+    private final Listener listener;
+
+    /** The beginning of a frame whose end hasn't arrived. */
+    private byte[] partial = NO_BYTES;
+
+    private boolean stopped;
+
+    /** Gets the headers while they are decoded, which saves building a map for each block. */
+    public interface HeaderSink {
+        /** A new block begins. */
+        void clear();
+
+        /** Most headers come from HPACK's tables, where Netty keeps their strings. */
+        void add(CharSequence name, CharSequence value);
+    }
+
+    /** Gets the frames. Their headers are in the {@link HeaderSink}. */
+    public abstract static class Listener extends Http2FrameAdapter {
+        /**
+         * @param last whether the stream ends with these headers
+         */
+        protected abstract void onHeaders(int stream, boolean last) throws Http2Exception;
+
+        /** The other side has broken the protocol in a way that ends one stream. */
+        protected abstract void onStreamError(int stream, Http2Error error);
+
+        @Override
+        public final void onHeadersRead(
+                ChannelHandlerContext ctx,
+                int stream,
+                Http2Headers headers,
+                int padding,
+                boolean last)
+                throws Http2Exception {
+            onHeaders(stream, last);
+        }
+
+        @Override
+        public final void onHeadersRead(
+                ChannelHandlerContext ctx,
+                int stream,
+                Http2Headers headers,
+                int dependency,
+                short weight,
+                boolean exclusive,
+                int padding,
+                boolean last)
+                throws Http2Exception {
+            onHeaders(stream, last);
+        }
+    }
+
+    public FrameReader(HeaderSink sink, Listener listener) {
+        Http2Headers forwarding =
+                new DefaultHttp2Headers(false) {
+                    @Override
+                    public Http2Headers add(CharSequence name, CharSequence value) {
+                        sink.add(name, value);
+                        return this;
+                    }
+                };
+        this.parser =
+                new DefaultHttp2FrameReader(
+                        new DefaultHttp2HeadersDecoder(false, MAX_HEADER_BYTES) {
+                            @Override
+                            protected Http2Headers newHeaders() {
+                                sink.clear();
+                                return forwarding;
+                            }
+                        });
+        this.listener = listener;
+    }
+
+    /**
+     * Reads all complete frames, and releases the buffer. The bytes are copied to the heap first,
+     * where small reads are much cheaper.
+     *
+     * @throws Http2Exception if the connection must end; later bytes are ignored
+     */
+    public void read(ChannelHandlerContext ctx, ByteBuf arrived) throws Http2Exception {
+        byte[] bytes = Arrays.copyOf(partial, partial.length + arrived.readableBytes());
+        arrived.readBytes(bytes, partial.length, arrived.readableBytes());
+        arrived.release();
+        partial = NO_BYTES;
+        ByteBuf in = Unpooled.wrappedBuffer(bytes);
+        while (!stopped) {
+            try {
+                parser.readFrame(ctx, in, listener);
+                partial = in.isReadable() ? ByteBufUtil.getBytes(in) : NO_BYTES;
+                return;
+            } catch (Http2Exception.StreamException e) {
+                listener.onStreamError(e.streamId(), e.error());
+            } catch (Http2Exception e) {
+                stopped = true;
+                throw e;
+            }
+        }
+    }
+
+    public void close() {
+        stopped = true;
+        parser.close();
+    }
+}
