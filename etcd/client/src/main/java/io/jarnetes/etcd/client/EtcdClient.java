@@ -1,11 +1,7 @@
 package io.jarnetes.etcd.client;
 
-import io.netty.channel.Channel;
+import io.jarnetes.etcd.client.grpc.Endpoints;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.URI;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -28,13 +24,14 @@ public final class EtcdClient implements AutoCloseable {
     /**
      * Connects when the first call is made.
      *
-     * @param loops epoll loops where {@link Epoll#isAvailable}, NIO loops otherwise
+     * @param loops of epoll or NIO; the client uses one of them
      */
     public EtcdClient(EtcdClientConfig config, EventLoopGroup loops) {
         this.config = config;
         this.loops = loops;
-        this.endpoints = new Endpoints(config, loops, channelType(loops));
-        this.calls = new Calls(endpoints, loops, config.requestTimeout());
+        this.endpoints =
+                new Endpoints(config.endpoints(), config.tls(), config.keepAlive(), loops.next());
+        this.calls = new Calls(endpoints, config.requestTimeout());
     }
 
     public KvClient kv() {
@@ -93,13 +90,5 @@ public final class EtcdClient implements AutoCloseable {
             }
             throw EtcdException.of(cause == null ? e : cause);
         }
-    }
-
-    private static Class<? extends Channel> channelType(EventLoopGroup loops) {
-        boolean epoll =
-                Epoll.isAvailable()
-                        && loops instanceof MultiThreadIoEventLoopGroup group
-                        && group.isIoType(io.netty.channel.epoll.EpollIoHandler.class);
-        return epoll ? EpollSocketChannel.class : NioSocketChannel.class;
     }
 }

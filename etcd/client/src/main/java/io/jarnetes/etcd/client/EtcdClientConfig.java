@@ -13,22 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param tls trust and client certificate, needed for {@code https://} endpoints; see {@link
  *     ClientTls}
  * @param requestTimeout the deadline of a unary call
- * @param keepAlive how often an idle connection is probed; zero for never
- * @param connections how many connections share the calls; one handles about ten thousand calls a
- *     second
+ * @param keepAlive after this much silence a member with open calls is pinged
  */
 public record EtcdClientConfig(
         List<URI> endpoints,
         @Nullable SslContext tls,
         Duration requestTimeout,
-        Duration keepAlive,
-        int connections) {
-
-    /**
-     * Larger responses are refused. The limit is high enough for a list of all keys of a large
-     * cluster.
-     */
-    static final int MAX_RESPONSE_BYTES = Integer.MAX_VALUE;
+        Duration keepAlive) {
 
     public EtcdClientConfig {
         endpoints = List.copyOf(endpoints);
@@ -38,23 +29,22 @@ public record EtcdClientConfig(
         for (URI endpoint : endpoints) {
             checkEndpoint(endpoint, tls);
         }
-        if (connections < 1) {
-            throw new IllegalArgumentException("connections is " + connections + ", must be >= 1");
+        if (!keepAlive.isPositive()) {
+            throw new IllegalArgumentException("keepAlive is " + keepAlive + ", must be positive");
         }
     }
 
-    /** One connection, 10 s for each call, a keep-alive probe every 30 s. */
+    /** 10 s for each call, and a ping after 30 s of silence. */
     public static EtcdClientConfig of(List<URI> endpoints, @Nullable SslContext tls) {
-        return new EtcdClientConfig(
-                endpoints, tls, Duration.ofSeconds(10), Duration.ofSeconds(30), 1);
+        return new EtcdClientConfig(endpoints, tls, Duration.ofSeconds(10), Duration.ofSeconds(30));
     }
 
     public EtcdClientConfig withRequestTimeout(Duration timeout) {
-        return new EtcdClientConfig(endpoints, tls, timeout, keepAlive, connections);
+        return new EtcdClientConfig(endpoints, tls, timeout, keepAlive);
     }
 
     EtcdClientConfig withEndpoint(URI endpoint) {
-        return new EtcdClientConfig(List.of(endpoint), tls, requestTimeout, keepAlive, 1);
+        return new EtcdClientConfig(List.of(endpoint), tls, requestTimeout, keepAlive);
     }
 
     private static void checkEndpoint(URI endpoint, @Nullable SslContext tls) {

@@ -1,9 +1,7 @@
 package io.jarnetes.etcd.client;
 
-import io.grpc.CallOptions;
-import io.grpc.ClientCall;
-import io.grpc.Metadata;
 import io.grpc.Status;
+import io.jarnetes.etcd.client.grpc.Call;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseKeepAliveRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseKeepAliveResponse;
@@ -43,7 +41,7 @@ public final class LeaseKeeper implements AutoCloseable {
         this.calls = calls;
         this.id = id;
         this.listener = listener;
-        this.loop = calls.loops().next();
+        this.loop = calls.endpoints().loop();
     }
 
     void start() {
@@ -65,13 +63,12 @@ public final class LeaseKeeper implements AutoCloseable {
     private void open() {
         if (!closed) {
             stream = new Stream();
-            stream.open();
         }
     }
 
     private void ask() {
         if (!closed && stream != null) {
-            stream.call.sendMessage(LeaseKeepAliveRequest.newBuilder().setID(id).build());
+            stream.call.send(request());
         }
     }
 
@@ -103,7 +100,7 @@ public final class LeaseKeeper implements AutoCloseable {
     private void end() {
         closed = true;
         if (stream != null) {
-            stream.call.cancel("the lease is no longer kept", null);
+            stream.call.cancel("the lease is no longer kept");
         }
     }
 
@@ -113,38 +110,31 @@ public final class LeaseKeeper implements AutoCloseable {
         loop.execute(this::end);
     }
 
-    private final class Stream extends ClientCall.Listener<LeaseKeepAliveResponse> {
-        private final ClientCall<LeaseKeepAliveRequest, LeaseKeepAliveResponse> call =
-                calls.endpoints()
-                        .call(LeaseGrpc.getLeaseKeepAliveMethod(), CallOptions.DEFAULT, loop);
+    private LeaseKeepAliveRequest request() {
+        return LeaseKeepAliveRequest.newBuilder().setID(id).build();
+    }
 
-        void open() {
-            Metadata headers = new Metadata();
-            headers.put(WatchSession.HAS_LEADER, "true");
-            call.start(this, headers);
-            call.request(1);
-            ask();
-        }
+    private final class Stream implements Call.Listener<LeaseKeepAliveResponse> {
+        private final Call<LeaseKeepAliveRequest, LeaseKeepAliveResponse> call =
+                calls.endpoints()
+                        .start(
+                                LeaseGrpc.getLeaseKeepAliveMethod(),
+                                request(),
+                                Call.Options.WITH_LEADER,
+                                this);
 
         @Override
         public void onMessage(LeaseKeepAliveResponse response) {
-            execute(() -> {
-                received(response.getTTL());
-                call.request(1);
-            });
+            if (!closed) {
+                run(() -> received(response.getTTL()));
+            }
         }
 
         @Override
-        public void onClose(Status status, Metadata trailers) {
-            execute(() -> broken(Failures.of(status)));
-        }
-
-        private void execute(Runnable task) {
-            loop.execute(() -> {
-                if (!closed && stream == this) {
-                    run(task);
-                }
-            });
+        public void onClose(Status status, boolean sent) {
+            if (!closed) {
+                run(() -> broken(status));
+            }
         }
     }
 }

@@ -1,9 +1,7 @@
 package io.jarnetes.etcd.client;
 
-import io.grpc.CallOptions;
-import io.grpc.ClientCall;
-import io.grpc.Metadata;
 import io.grpc.Status;
+import io.jarnetes.etcd.client.grpc.Call;
 import io.jarnetes.etcd.client.kv.Header;
 import io.jarnetes.etcd.proto.etcdserverpb.AlarmMember;
 import io.jarnetes.etcd.proto.etcdserverpb.AlarmRequest;
@@ -117,35 +115,26 @@ public final class MaintenanceClient {
     /**
      * Streams the member's database: blobs in order, the last one is the SHA-256 of all the others.
      *
-     * @param sink called on an event loop for each blob; the next one is requested when it returns
+     * @param sink called on an event loop for each blob; the next one is read when it returns
      * @return the member's storage version (empty before 3.6), once the whole database has arrived
      */
     public CompletableFuture<String> snapshot(Consumer<byte[]> sink) {
         CompletableFuture<String> done = new CompletableFuture<>();
-        ClientCall<SnapshotRequest, SnapshotResponse> call =
-                calls.endpoints()
-                        .call(
-                                MaintenanceGrpc.getSnapshotMethod(),
-                                CallOptions.DEFAULT,
-                                calls.loops().next());
-        call.start(new SnapshotListener(call, sink, done), new Metadata());
-        call.sendMessage(SnapshotRequest.getDefaultInstance());
-        call.halfClose();
-        call.request(1);
+        calls.endpoints()
+                .start(
+                        MaintenanceGrpc.getSnapshotMethod(),
+                        SnapshotRequest.getDefaultInstance(),
+                        Call.Options.DEFAULT,
+                        new SnapshotListener(sink, done));
         return done;
     }
 
-    private static final class SnapshotListener extends ClientCall.Listener<SnapshotResponse> {
-        private final ClientCall<SnapshotRequest, SnapshotResponse> call;
+    private static final class SnapshotListener implements Call.Listener<SnapshotResponse> {
         private final Consumer<byte[]> sink;
         private final CompletableFuture<String> done;
         private String version = "";
 
-        SnapshotListener(
-                ClientCall<SnapshotRequest, SnapshotResponse> call,
-                Consumer<byte[]> sink,
-                CompletableFuture<String> done) {
-            this.call = call;
+        SnapshotListener(Consumer<byte[]> sink, CompletableFuture<String> done) {
             this.sink = sink;
             this.done = done;
         }
@@ -155,19 +144,18 @@ public final class MaintenanceClient {
             try {
                 version = response.getVersion();
                 sink.accept(response.getBlob().toByteArray());
-                call.request(1);
             } catch (RuntimeException e) {
                 done.completeExceptionally(e);
-                call.cancel("the receiver failed", e);
+                throw e;
             }
         }
 
         @Override
-        public void onClose(Status status, Metadata trailers) {
+        public void onClose(Status status, boolean sent) {
             if (status.isOk()) {
                 done.complete(version);
             } else {
-                done.completeExceptionally(new EtcdException(Failures.of(status)));
+                done.completeExceptionally(new EtcdException(status));
             }
         }
     }

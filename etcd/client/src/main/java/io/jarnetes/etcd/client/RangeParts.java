@@ -1,9 +1,10 @@
 package io.jarnetes.etcd.client;
 
-import io.grpc.ClientCall;
-import io.grpc.Metadata;
 import io.grpc.Status;
+import io.jarnetes.etcd.client.grpc.Call;
+import io.jarnetes.etcd.client.grpc.Endpoints;
 import io.jarnetes.etcd.client.kv.KeyValue;
+import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeStreamResponse;
 import java.time.Duration;
@@ -19,27 +20,22 @@ import org.jspecify.annotations.Nullable;
  * rest. For use by one thread, which must not be an event loop.
  */
 public final class RangeParts implements AutoCloseable {
-    /** How many parts are requested ahead while one is being processed. */
+    /** The member has to pause when this many parts are waiting. */
     private static final int AHEAD = 2;
 
-    private final Endpoints endpoints;
-    private final ClientCall<RangeRequest, RangeStreamResponse> call;
     private final Duration patience;
     // The received messages, followed by the final status of the call.
     private final BlockingQueue<Object> received = new LinkedBlockingQueue<>();
+    private final Call<RangeRequest, RangeStreamResponse> call;
 
-    RangeParts(
-            Endpoints endpoints,
-            ClientCall<RangeRequest, RangeStreamResponse> call,
-            RangeRequest request,
-            Duration patience) {
-        this.endpoints = endpoints;
-        this.call = call;
+    RangeParts(Endpoints endpoints, RangeRequest request, Duration patience) {
         this.patience = patience;
-        call.start(new Listener(), new Metadata());
-        call.request(AHEAD);
-        call.sendMessage(request);
-        call.halfClose();
+        this.call =
+                endpoints.start(
+                        KVGrpc.getRangeStreamMethod(),
+                        request,
+                        Call.Options.DEFAULT,
+                        new Listener());
     }
 
     /**
@@ -58,7 +54,7 @@ public final class RangeParts implements AutoCloseable {
                     EtcdException.Code.CANCELLED, "interrupted while waiting for etcd");
         }
         if (next instanceof RangeStreamResponse message) {
-            call.request(1);
+            call.resume();
             return message.getRangeResponse().getKvsList().stream().map(Wire::keyValue).toList();
         }
         if (next instanceof Status status) {
@@ -75,19 +71,23 @@ public final class RangeParts implements AutoCloseable {
     /** Cancels the rest. */
     @Override
     public void close() {
-        call.cancel("the reader of the range was closed", null);
+        call.cancel("the reader of the range was closed");
     }
 
-    private final class Listener extends ClientCall.Listener<RangeStreamResponse> {
+    private final class Listener implements Call.Listener<RangeStreamResponse> {
         @Override
         public void onMessage(RangeStreamResponse message) {
             received.add(message);
         }
 
         @Override
-        public void onClose(Status status, Metadata trailers) {
-            endpoints.noteFailure(status);
-            received.add(status.isOk() ? status : Failures.of(status));
+        public void onClose(Status status, boolean sent) {
+            received.add(status);
+        }
+
+        @Override
+        public boolean wantsMore() {
+            return received.size() < AHEAD;
         }
     }
 }

@@ -1,10 +1,8 @@
 package io.jarnetes.etcd.client;
 
-import io.grpc.CallOptions;
-import io.grpc.ClientCall;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import io.jarnetes.etcd.client.WatchListener.Event;
+import io.jarnetes.etcd.client.grpc.Call;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchCreateRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchCreateRequest.FilterType;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchGrpc;
@@ -25,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  * on to it.
  */
 final class WatchSession implements WatchClient.Watch {
-    static final Metadata.Key<String> HAS_LEADER =
-            Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
     private static final long FIRST_BACKOFF_MILLIS = 20;
     private static final long MAX_BACKOFF_MILLIS = 1_000;
     private static final int MAX_DOUBLINGS = 6;
@@ -46,7 +42,7 @@ final class WatchSession implements WatchClient.Watch {
         this.calls = calls;
         this.options = options;
         this.listener = listener;
-        this.loop = calls.loops().next();
+        this.loop = calls.endpoints().loop();
         this.nextRevision = options.startRevision();
     }
 
@@ -58,7 +54,6 @@ final class WatchSession implements WatchClient.Watch {
         if (!closed) {
             fragments.clear();
             stream = new Stream();
-            stream.open();
         }
     }
 
@@ -96,7 +91,7 @@ final class WatchSession implements WatchClient.Watch {
         }
         closed = true;
         if (stream != null) {
-            stream.call.cancel("the watch was closed", null);
+            stream.call.cancel("the watch was closed");
         }
         listener.onClosed(compactRevision, reason);
     }
@@ -173,18 +168,15 @@ final class WatchSession implements WatchClient.Watch {
             return;
         }
         stream = null;
-        calls.endpoints().noteFailure(status);
         if (!Failures.mayPass(status) || calls.endpoints().isClosed()) {
             end(0, new EtcdException(status));
             return;
         }
         long backoff = FIRST_BACKOFF_MILLIS << Math.min(failures++, MAX_DOUBLINGS);
-        if (!loop.isShuttingDown()) {
-            loop.schedule(
-                    () -> run(this::open),
-                    Math.min(backoff, MAX_BACKOFF_MILLIS),
-                    TimeUnit.MILLISECONDS);
-        }
+        loop.schedule(
+                () -> run(this::open),
+                Math.min(backoff, MAX_BACKOFF_MILLIS),
+                TimeUnit.MILLISECONDS);
     }
 
     private WatchCreateRequest createRequest() {
@@ -205,24 +197,21 @@ final class WatchSession implements WatchClient.Watch {
         return create.build();
     }
 
-    /** One stream; passes everything it receives to the session, on the session's loop. */
-    private final class Stream extends ClientCall.Listener<WatchResponse> {
-        private final ClientCall<WatchRequest, WatchResponse> call =
-                calls.endpoints().call(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT, loop);
+    /** One stream; passes everything it receives to the session. */
+    private final class Stream implements Call.Listener<WatchResponse> {
+        private final Call<WatchRequest, WatchResponse> call =
+                calls.endpoints()
+                        .start(
+                                WatchGrpc.getWatchMethod(),
+                                WatchRequest.newBuilder().setCreateRequest(createRequest()).build(),
+                                options.requireLeader()
+                                        ? Call.Options.WITH_LEADER
+                                        : Call.Options.DEFAULT,
+                                this);
         private boolean created;
 
-        void open() {
-            Metadata headers = new Metadata();
-            if (options.requireLeader()) {
-                headers.put(HAS_LEADER, "true");
-            }
-            call.start(this, headers);
-            call.sendMessage(WatchRequest.newBuilder().setCreateRequest(createRequest()).build());
-            call.request(1);
-        }
-
         void sendProgressRequest() {
-            call.sendMessage(
+            call.send(
                     WatchRequest.newBuilder()
                             .setProgressRequest(WatchProgressRequest.getDefaultInstance())
                             .build());
@@ -230,29 +219,14 @@ final class WatchSession implements WatchClient.Watch {
 
         @Override
         public void onMessage(WatchResponse response) {
-            run(() -> {
-                if (!closed && stream == this) {
-                    received(response);
-                    call.request(1);
-                }
-            });
+            if (!closed) {
+                run(() -> received(response));
+            }
         }
 
         @Override
-        public void onClose(Status status, Metadata trailers) {
-            run(() -> {
-                if (stream == this) {
-                    broken(Failures.of(status));
-                }
-            });
-        }
-
-        private void run(Runnable task) {
-            if (loop.inEventLoop()) {
-                WatchSession.this.run(task);
-            } else {
-                loop.execute(() -> WatchSession.this.run(task));
-            }
+        public void onClose(Status status, boolean sent) {
+            run(() -> broken(status));
         }
     }
 }

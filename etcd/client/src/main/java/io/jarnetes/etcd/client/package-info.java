@@ -7,8 +7,8 @@
  * when it was never sent; a watch delivers every event after its start revision once and in order,
  * across reconnections, or reports that the revision was compacted.
  *
- * <p>Threads: the package starts none. Calls and listeners run on the caller's event loops, so
- * listeners must not block. Any other thread may wait for futures, see {@link EtcdClient#await}.
+ * <p>Threads: calls and listeners run on one of the caller's event loops, so listeners must not
+ * block. Any other thread may wait for futures, see {@link EtcdClient#await}.
  */
 @NullMarked
 package io.jarnetes.etcd.client;

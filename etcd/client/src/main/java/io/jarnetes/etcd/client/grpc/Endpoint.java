@@ -1,0 +1,59 @@
+package io.jarnetes.etcd.client.grpc;
+
+import io.grpc.Status;
+import io.netty.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/** One member, with its connection or the reason why it has none. */
+final class Endpoint {
+    private final Address address;
+    private final Dialer dialer;
+    private final Runnable onDialed;
+    private @Nullable Connection connection;
+    private boolean dialing;
+    private @Nullable Status failure;
+    private long failedAt;
+
+    /**
+     * @param onDialed runs after each attempt to connect, whatever its result
+     */
+    Endpoint(Address address, Dialer dialer, Runnable onDialed) {
+        this.address = address;
+        this.dialer = dialer;
+        this.onDialed = onDialed;
+    }
+
+    /** Null unless the member takes calls, now or once others have ended. */
+    @Nullable Connection connection() {
+        if (connection != null && connection.isRetired()) {
+            connection = null;
+        }
+        return connection;
+    }
+
+    boolean isDialing() {
+        return dialing;
+    }
+
+    /** Why the last attempt to connect failed; null if it didn't. */
+    @Nullable Status failure() {
+        return failure;
+    }
+
+    /** Begins to connect if that is needed, unless an attempt has failed within the pause. */
+    void dial(long now, long pauseNanos) {
+        if (dialing || connection() != null || (failure != null && now - failedAt < pauseNanos)) {
+            return;
+        }
+        dialing = true;
+        Future<Connection> dialed = dialer.dial(address);
+        dialed.addListener(done -> {
+            dialing = false;
+            connection = dialed.getNow();
+            failure =
+                    done.isSuccess() ? null : address.unavailable("can't connect to", done.cause());
+            failedAt = System.nanoTime();
+            onDialed.run();
+        });
+    }
+}

@@ -1,0 +1,215 @@
+package io.jarnetes.etcd.client.grpc;
+
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.jarnetes.etcd.rpc.Deadlines;
+import io.netty.channel.EventLoop;
+import io.netty.handler.ssl.SslContext;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives each call to a member; the connected ones take turns.
+ *
+ * <p>While no member is connected, calls wait for the first one that is: a starting member accepts
+ * connections long before it serves requests. They fail once every member has failed to connect.
+ */
+public final class Endpoints implements AutoCloseable {
+    private static final Status CLOSED = Status.UNAVAILABLE.withDescription("the client is closed");
+    private static final long CLOSE_MILLIS = 2_000;
+
+    /** The pause before a member is dialed again, while other members take the calls. */
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The same while none does. */
+    private static final long SHORT_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    /**
+     * How long streams wait for members that are still being dialed, once one is connected.
+     * Otherwise that one would have all the watches of a new client for as long as they live.
+     */
+    private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** How often calls that wait are looked at, if nothing happens. */
+    private static final long LOOK_MILLIS = 100;
+
+    private final EventLoop loop;
+    private final Dialer dialer;
+    private final List<Endpoint> members;
+    private final Queue<Call<?, ?>> waiting = new ArrayDeque<>();
+    private final Deadlines deadlines;
+    private @Nullable Future<?> nextLook;
+    private boolean lookScheduled;
+    private int turn;
+    private boolean connected;
+    private long connectedAt;
+    private volatile boolean closed;
+
+    /**
+     * @param tls needed for URLs with https
+     * @param keepAlive after this much silence a member with open calls is pinged
+     */
+    public Endpoints(List<URI> urls, @Nullable SslContext tls, Duration keepAlive, EventLoop loop) {
+        this.loop = loop;
+        this.dialer = new Dialer(loop, tls, keepAlive, this::lookSoon);
+        this.members =
+                urls.stream()
+                        .map(url -> new Endpoint(Address.of(url), dialer, this::dialed))
+                        .toList();
+        this.deadlines = new Deadlines(loop, waiting);
+    }
+
+    /** The event loop on which listeners are called. */
+    public EventLoop loop() {
+        return loop;
+    }
+
+    /**
+     * Begins a call with its first request. On the event loop, the listener hears nothing before
+     * this has returned.
+     */
+    public <Q, R> Call<Q, R> start(
+            MethodDescriptor<Q, R> method,
+            Q request,
+            Call.Options options,
+            Call.Listener<R> listener) {
+        Call<Q, R> call = new Call<>(this, method, request, options, listener);
+        if (!onLoop(() -> add(call))) {
+            call.close(CLOSED, false);
+        }
+        return call;
+    }
+
+    /** Returns false if the loop has ended, which has closed all connections and their calls. */
+    boolean onLoop(Runnable task) {
+        try {
+            loop.execute(task);
+            return true;
+        } catch (RejectedExecutionException e) {
+            return false;
+        }
+    }
+
+    private void add(Call<?, ?> call) {
+        if (isClosed()) {
+            call.close(CLOSED, false);
+            return;
+        }
+        long now = System.nanoTime();
+        dial(now);
+        if (!waiting.isEmpty() || !place(call, now)) {
+            waiting.add(call);
+            deadlines.checkAfter(call.nanosLeft(now), now);
+            lookSoon();
+        }
+    }
+
+    /** Forgets a call that has ended while it waited. */
+    void forget(Call<?, ?> call) {
+        waiting.remove(call);
+    }
+
+    private void dial(long now) {
+        boolean was = connected;
+        connected = false;
+        for (int i = 0; i < members.size(); i++) {
+            connected |= members.get(i).connection() != null;
+        }
+        if (connected && !was) {
+            connectedAt = now;
+        }
+        for (int i = 0; i < members.size(); i++) {
+            members.get(i).dial(now, connected ? PAUSE_NANOS : SHORT_PAUSE_NANOS);
+        }
+    }
+
+    /** Returns false if the call has to wait. */
+    private boolean place(Call<?, ?> call, long now) {
+        if (call.nanosLeft(now) <= 0) {
+            call.close(Call.TOO_LATE, false);
+            return true;
+        }
+        if (!call.method().getType().serverSendsOneMessage()
+                && now - connectedAt < PATIENCE_NANOS
+                && members.stream().anyMatch(Endpoint::isDialing)) {
+            return false;
+        }
+        for (int tried = 0; tried < members.size(); tried++) {
+            Connection connection = members.get(turn).connection();
+            turn = (turn + 1) % members.size();
+            if (connection != null && connection.hasRoom()) {
+                connection.start(call, now);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void dialed() {
+        Status first = members.getFirst().failure();
+        if (first != null && members.stream().allMatch(member -> member.failure() != null)) {
+            failAll(first);
+        }
+        lookSoon();
+    }
+
+    private void failAll(Status status) {
+        for (Call<?, ?> call = waiting.poll(); call != null; call = waiting.poll()) {
+            call.close(status, false);
+        }
+    }
+
+    private void lookSoon() {
+        if (!waiting.isEmpty() && !lookScheduled) {
+            lookScheduled = onLoop(this::look);
+        }
+    }
+
+    /** Places the calls that wait. Time alone can change what is possible, so it repeats. */
+    private void look() {
+        lookScheduled = false;
+        if (nextLook != null) {
+            nextLook.cancel(false);
+        }
+        if (waiting.isEmpty()) {
+            return;
+        }
+        long now = System.nanoTime();
+        dial(now);
+        for (int left = waiting.size(); left > 0; left--) {
+            Call<?, ?> call = waiting.remove();
+            if (!place(call, now)) {
+                waiting.add(call);
+            }
+        }
+        if (!waiting.isEmpty()) {
+            nextLook = loop.schedule(this::lookSoon, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** Whether no call will reach a member any more. */
+    public boolean isClosed() {
+        return closed || loop.isShuttingDown();
+    }
+
+    /** Ends all calls with UNAVAILABLE. Not to be called on the event loop. */
+    @Override
+    public void close() {
+        closed = true;
+        Runnable end =
+                () -> {
+                    deadlines.stop();
+                    failAll(CLOSED);
+                };
+        if (onLoop(end)) {
+            dialer.close().awaitUninterruptibly(CLOSE_MILLIS);
+        }
+    }
+}

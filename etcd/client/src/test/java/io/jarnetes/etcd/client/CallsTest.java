@@ -1,0 +1,205 @@
+package io.jarnetes.etcd.client;
+
+import static io.jarnetes.etcd.client.EtcdClient.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.grpc.Status;
+import io.jarnetes.base.TestPorts;
+import io.jarnetes.etcd.client.EtcdException.Code;
+import io.jarnetes.etcd.client.kv.Keys;
+import io.jarnetes.etcd.client.kv.Op;
+import io.jarnetes.etcd.client.kv.OpResult;
+import io.jarnetes.etcd.proto.etcdserverpb.PutResponse;
+import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
+import io.jarnetes.etcd.proto.mvccpb.KeyValue;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Unary calls to a server that isn't ours, and what becomes of them when something goes wrong. */
+class CallsTest {
+    private static final byte[] A = Keys.utf8("a");
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final PutResponse DONE = PutResponse.getDefaultInstance();
+
+    /** An empty frame of settings, with which a server greets. */
+    private static final byte[] SETTINGS = {0, 0, 0, 4, 0, 0, 0, 0, 0};
+
+    private final MultiThreadIoEventLoopGroup loops =
+            new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    private final FakeMember member;
+    private final EtcdClient client;
+
+    CallsTest() throws IOException {
+        member = new FakeMember();
+        client = clientOf(member.url);
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        client.close();
+        member.close();
+        loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
+    }
+
+    private EtcdClient clientOf(URI url) {
+        return new EtcdClient(
+                EtcdClientConfig.of(List.of(url), null).withRequestTimeout(MINUTE), loops);
+    }
+
+    private static EtcdException failure(CompletableFuture<?> future) {
+        return Objects.requireNonNull(
+                catchThrowableOfType(EtcdException.class, () -> await(future)));
+    }
+
+    /** More calls than may be open at once, and more bytes than fit into any window. */
+    @Test
+    void concurrentCallsOfAllSizesGetTheirOwnAnswers() throws Exception {
+        Random random = new Random(1);
+        List<byte[]> values = new ArrayList<>();
+        List<CompletableFuture<OpResult.Put>> results = new ArrayList<>();
+        for (int i = 0; i < 200; i++) {
+            byte[] value = new byte[random.nextInt(1 << random.nextInt(23))];
+            random.nextBytes(value);
+            values.add(value);
+            results.add(client.kv().put(new Op.Put(A, value, 0, true, false, false)));
+        }
+        for (int i = 0; i < values.size(); i++) {
+            var put = member.puts.next();
+            put.answer(
+                    PutResponse.newBuilder()
+                            .setPrevKv(KeyValue.newBuilder().setValue(put.request().getValue()))
+                            .build());
+        }
+        for (int i = 0; i < values.size(); i++) {
+            assertThat(Objects.requireNonNull(await(results.get(i)).previous()).value())
+                    .isEqualTo(values.get(i));
+        }
+    }
+
+    @Test
+    void anErrorKeepsItsCodeAndText() throws Exception {
+        var put = client.kv().put(A, A);
+        member.puts.next().end(Status.NOT_FOUND.withDescription("100 % schön\nund 😀"));
+        assertThat(failure(put)).hasMessage("100 % schön\nund 😀");
+        assertThat(failure(put).code()).isEqualTo(Code.NOT_FOUND);
+    }
+
+    @Test
+    void anUnavailableMemberIsAskedAgainToReadButNotToWrite() throws Exception {
+        var get = client.kv().get(A);
+        member.ranges.next().end(Status.UNAVAILABLE);
+        member.ranges.next().answer(RangeResponse.newBuilder().setCount(3).build());
+        assertThat(await(get).count()).isEqualTo(3);
+
+        var put = client.kv().put(A, A);
+        member.puts.next().end(Status.UNAVAILABLE);
+        assertThat(failure(put).code()).isEqualTo(Code.UNAVAILABLE);
+    }
+
+    @Test
+    void aCancelledCallEndsAtTheMember() throws Exception {
+        var put = client.kv().put(A, A);
+        var open = member.puts.next();
+        put.cancel(false);
+        assertThat(open.cancelled()).succeedsWithin(MINUTE);
+    }
+
+    @Test
+    void aCallWithoutAnAnswerTimesOut() {
+        var put = client.kv().withTimeout(Duration.ofMillis(200)).put(A, A);
+        assertThat(failure(put).code()).isEqualTo(Code.DEADLINE_EXCEEDED);
+    }
+
+    @Test
+    void aStoppingMemberFinishesItsCalls() throws Exception {
+        var put = client.kv().put(A, A);
+        var open = member.puts.next();
+        member.server.shutdown();
+        open.answer(DONE);
+        assertThat(put).succeedsWithin(MINUTE);
+        assertThat(member.server.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
+    }
+
+    /** The member may have done it. */
+    @Test
+    void aWriteIsNotRepeatedWhenItsConnectionIsLost() throws Exception {
+        try (ServerSocket server = listen();
+                EtcdClient direct = clientOf(urlOf(server))) {
+            var put = direct.kv().put(A, Keys.utf8("~"));
+            try (Socket socket = server.accept()) {
+                socket.getOutputStream().write(SETTINGS);
+                readUpTo(socket, '~');
+            }
+            assertThat(failure(put)).hasMessageStartingWith("lost the connection to etcd at");
+        }
+    }
+
+    @Test
+    void aWriteIsRepeatedIfTheMemberSaysThatItNeverBegan() throws Exception {
+        byte[] goAway = {0, 0, 8, 7, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0};
+        try (ServerSocket server = listen();
+                EtcdClient direct = clientOf(urlOf(server))) {
+            var put = direct.kv().put(A, Keys.utf8("~"));
+            try (Socket first = server.accept()) {
+                first.getOutputStream().write(SETTINGS);
+                readUpTo(first, '~');
+                first.getOutputStream().write(goAway);
+                try (Socket second = server.accept()) {
+                    second.getOutputStream().write(SETTINGS);
+                    readUpTo(second, '~');
+                    assertThat(put).isNotDone();
+                }
+            }
+        }
+    }
+
+    @Test
+    void theErrorNamesAMemberThatRefusesConnections() {
+        int port = TestPorts.take(1).getFirst();
+        try (EtcdClient lost = clientOf(URI.create("http://127.0.0.1:" + port))) {
+            assertThat(failure(lost.kv().get(A)))
+                    .hasMessageStartingWith("can't connect to etcd at 127.0.0.1:" + port);
+        }
+    }
+
+    @Test
+    void aMemberIsFoundByName() throws Exception {
+        try (EtcdClient named = clientOf(URI.create("http://localhost:" + member.url.getPort()))) {
+            var put = named.kv().put(A, A);
+            member.puts.next().answer(DONE);
+            assertThat(put).succeedsWithin(MINUTE);
+        }
+    }
+
+    private static ServerSocket listen() throws IOException {
+        ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+        server.setSoTimeout((int) MINUTE.toMillis());
+        return server;
+    }
+
+    private static URI urlOf(ServerSocket server) {
+        return URI.create("http://127.0.0.1:" + server.getLocalPort());
+    }
+
+    private static void readUpTo(Socket socket, char last) throws IOException {
+        socket.setSoTimeout((int) MINUTE.toMillis());
+        for (int read = 0; read != last; read = socket.getInputStream().read()) {
+            assertThat(read).as("the client has closed the connection").isNotNegative();
+        }
+    }
+}
