@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdClientKv implements EtcdKv {
 
     private static final Pattern TOO_LARGE =
-            Pattern.compile("gRPC message exceeds maximum size (?<max>\\d+): (?<size>\\d+)");
+            Pattern.compile("grpc: received message larger than max (?<sizes>\\(.*\\))");
 
     private final EtcdClient client;
     private final Set<WatchClient.Watch> watches = ConcurrentHashMap.newKeySet();
@@ -200,11 +200,8 @@ public final class EtcdClientKv implements EtcdKv {
         Matcher tooLarge = TOO_LARGE.matcher(message);
         return tooLarge.matches()
                 ? "rpc error: code = ResourceExhausted desc = trying to send message larger than"
-                        + " max ("
-                        + tooLarge.group("size")
-                        + " vs. "
-                        + tooLarge.group("max")
-                        + ")"
+                        + " max "
+                        + tooLarge.group("sizes")
                 : message;
     }
 
