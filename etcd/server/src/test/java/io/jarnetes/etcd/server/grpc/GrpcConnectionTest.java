@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.jarnetes.etcd.server.grpc.EchoServer.Manual;
+import io.netty.handler.codec.http2.Http2CodecUtil;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,8 @@ class GrpcConnectionTest {
     private static final String GRPC = ":status=200 content-type=application/grpc";
 
     /** With its prefix, this fills a frame. */
-    private static final byte[] FULL_FRAME = framed(text("x".repeat(Frames.MAX_PAYLOAD - 8)));
+    private static final byte[] FULL_FRAME =
+            framed(text("x".repeat(Http2CodecUtil.DEFAULT_MAX_FRAME_SIZE - 8)));
 
     private final EchoServer server;
     private final RawClient client;
