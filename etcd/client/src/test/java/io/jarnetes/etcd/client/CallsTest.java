@@ -20,6 +20,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,9 @@ class CallsTest {
 
     /** An empty frame of settings, with which a server greets. */
     private static final byte[] SETTINGS = {0, 0, 0, 4, 0, 0, 0, 0, 0};
+
+    /** Says that the server has begun no call, and takes none. */
+    private static final byte[] GO_AWAY = {0, 0, 8, 7, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0};
 
     private final MultiThreadIoEventLoopGroup loops =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
@@ -151,20 +155,43 @@ class CallsTest {
 
     @Test
     void aWriteIsRepeatedIfTheMemberSaysThatItNeverBegan() throws Exception {
-        byte[] goAway = {0, 0, 8, 7, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0};
         try (ServerSocket server = listen();
                 EtcdClient direct = clientOf(urlOf(server))) {
             var put = direct.kv().put(A, Keys.utf8("~"));
             try (Socket first = server.accept()) {
                 first.getOutputStream().write(SETTINGS);
                 readUpTo(first, '~');
-                first.getOutputStream().write(goAway);
+                first.getOutputStream().write(GO_AWAY);
                 try (Socket second = server.accept()) {
                     second.getOutputStream().write(SETTINGS);
                     readUpTo(second, '~');
                     assertThat(put).isNotDone();
                 }
             }
+        }
+    }
+
+    /** A slow machine only makes the pauses longer. */
+    @Test
+    void aMemberThatSendsEveryConnectionAwayIsNotDialedInALoop() throws Exception {
+        byte[] both =
+                ByteBuffer.allocate(SETTINGS.length + GO_AWAY.length)
+                        .put(SETTINGS)
+                        .put(GO_AWAY)
+                        .array();
+        try (ServerSocket server = listen();
+                EtcdClient direct = clientOf(urlOf(server))) {
+            long began = System.nanoTime();
+            var put = direct.kv().put(A, A);
+            for (int i = 0; i <= 10; i++) {
+                try (Socket socket = server.accept()) {
+                    socket.getOutputStream().write(both);
+                    socket.getInputStream().readAllBytes();
+                }
+            }
+            assertThat(Duration.ofNanos(System.nanoTime() - began))
+                    .isGreaterThan(Duration.ofMillis(200));
+            assertThat(put).isNotDone();
         }
     }
 

@@ -12,7 +12,8 @@ final class Endpoint {
     private @Nullable Connection connection;
     private boolean dialing;
     private @Nullable Status failure;
-    private long failedAt;
+    private boolean tried;
+    private long triedAt;
 
     /**
      * @param onDialed runs after each attempt to connect, whatever its result
@@ -40,9 +41,12 @@ final class Endpoint {
         return failure;
     }
 
-    /** Begins to connect if that is needed, unless an attempt has failed within the pause. */
+    /**
+     * Begins to connect if that is needed, unless an attempt has ended within the pause. Successful
+     * ones count too, because a member may send every connection away at once.
+     */
     void dial(long now, long pauseNanos) {
-        if (dialing || connection() != null || (failure != null && now - failedAt < pauseNanos)) {
+        if (dialing || connection() != null || (tried && now - triedAt < pauseNanos)) {
             return;
         }
         dialing = true;
@@ -52,7 +56,8 @@ final class Endpoint {
             connection = dialed.getNow();
             failure =
                     done.isSuccess() ? null : address.unavailable("can't connect to", done.cause());
-            failedAt = System.nanoTime();
+            tried = true;
+            triedAt = System.nanoTime();
             onDialed.run();
         });
     }
