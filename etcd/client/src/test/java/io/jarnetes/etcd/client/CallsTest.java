@@ -31,7 +31,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Unary calls to a server that isn't ours, and what becomes of them when something goes wrong. */
+/** Unary calls and their failures, against grpc-java's server and plain sockets. */
 class CallsTest {
     private static final byte[] A = Keys.utf8("a");
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -20,12 +20,12 @@ public final class HeaderTable {
     private static final int NOT_ADDED = 0;
     private static final int EMPTY_TABLE = 0x20;
 
-    /** The index of the entry that was added last. Those before it are the standard's. */
+    /** The index of the entry that was added last. Lower indexes are the static table. */
     public static final int NEWEST = 62;
 
     private static final int BYTES_PER_ENTRY = 32;
 
-    /** A number takes seven bits of a byte, and the eighth says that more follow. */
+    /** Numbers are written seven bits at a time; the top bit means that another byte follows. */
     private static final int SEVEN_BITS = 0x7f;
 
     private static final int MORE = 0x80;

@@ -5,7 +5,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The timer that pings the silent other side of a connection, and gives it up. */
+/** Pings the other side of a silent connection, and reports when it doesn't answer. */
 public final class KeepAlive {
     private final EventLoop loop;
     private final Silence silence;
@@ -14,7 +14,7 @@ public final class KeepAlive {
 
     /** What the timer needs of its connection. */
     public interface Watched {
-        /** If not, the timer stops until {@link #start} is called again. */
+        /** If this returns false, the timer stops until {@link #start} is called again. */
         boolean mayPing();
 
         void ping();

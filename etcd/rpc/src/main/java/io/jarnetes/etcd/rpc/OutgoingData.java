@@ -5,7 +5,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 
-/** The messages of one call that aren't sent yet, and the call's own window for them. */
+/** A call's unsent messages and its flow-control window. */
 public final class OutgoingData {
     private final Queue<ByteBuf> pieces = new ArrayDeque<>(1);
     private long bytes;

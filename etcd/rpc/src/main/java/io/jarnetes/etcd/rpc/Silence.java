@@ -3,8 +3,8 @@ package io.jarnetes.etcd.rpc;
 import java.time.Duration;
 
 /**
- * The rule for when the silent other side of a connection is pinged, and when it is given up. Times
- * are those of {@link System#nanoTime}.
+ * Decides when a silent connection is pinged, and when it is closed. Times are those of {@link
+ * System#nanoTime}.
  */
 public final class Silence {
     /** What a connection has to do. */
@@ -21,8 +21,8 @@ public final class Silence {
     private long pingedAt;
 
     /**
-     * @param interval a ping is due after so much silence
-     * @param timeout and its answer within this time
+     * @param interval how long it may be silent before a ping
+     * @param timeout how long the answer to that ping may take
      */
     public Silence(Duration interval, Duration timeout, long now) {
         this.interval = interval.toNanos();

@@ -24,9 +24,9 @@ record Address(boolean secure, String host, int port, String authority) {
     }
 
     /**
-     * The status of calls that a failure of the connection has ended.
+     * The status for calls whose connection has failed.
      *
-     * @param what happened, in words that the address can follow
+     * @param what the beginning of the message, such as "can't connect to"
      */
     Status unavailable(String what, Throwable cause) {
         // Netty wraps what TLS throws.

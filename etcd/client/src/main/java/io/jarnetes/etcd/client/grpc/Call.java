@@ -210,7 +210,7 @@ public final class Call<Q, R> implements Deadlines.Timed {
         close(status, connection != null);
     }
 
-    /** Tells the listener. Whoever held the call must have let go of it. */
+    /** Tells the listener. The caller must have removed the call from its own queue or map. */
     void close(Status status, boolean sent) {
         if (!over) {
             over = true;

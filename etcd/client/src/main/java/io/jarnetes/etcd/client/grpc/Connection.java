@@ -63,7 +63,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements KeepAlive
     /**
      * @param keepAlive after this much silence the member is pinged, if calls are open
      * @param greeted completed when the member's settings arrive; until then it may still refuse us
-     * @param onRoom runs later, when calls that wait for this connection may go on
+     * @param onRoom called when a call ends, the limit on calls changes, or the connection retires
      */
     Connection(
             Channel channel,
@@ -113,7 +113,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements KeepAlive
         sendSoon();
     }
 
-    /** Lets the member send more; stream 0 is the connection. */
+    /** Lets the member send more on a stream, or on the whole connection if the stream is 0. */
     void widenWindow(int stream, int bytes) {
         frames.windowUpdate(stream, bytes);
         sendSoon();
@@ -140,7 +140,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements KeepAlive
         onRoom.run();
     }
 
-    /** Everything that is written before the task has its turn goes out in one write. */
+    /** Flushes in a later task, so that the frames of many calls share one write. */
     private void sendSoon() {
         if (!sendScheduled && channel.isOpen()) {
             sendScheduled = true;

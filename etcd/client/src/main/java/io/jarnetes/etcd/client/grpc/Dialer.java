@@ -144,7 +144,7 @@ final class Dialer {
         };
     }
 
-    /** Connections that are opened later are closed at once. */
+    /** Closes all connections, including those that are still being opened. */
     Future<?> close() {
         return channels.close();
     }

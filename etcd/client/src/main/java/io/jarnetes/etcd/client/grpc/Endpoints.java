@@ -28,16 +28,16 @@ public final class Endpoints implements AutoCloseable {
     /** The pause before a member is dialed again, while other members take the calls. */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The same while none does. */
+    /** The pause before a member is dialed again, while no member is connected. */
     private static final long SHORT_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /**
-     * How long streams wait for members that are still being dialed, once one is connected.
-     * Otherwise that one would have all the watches of a new client for as long as they live.
+     * How long streams wait for members that are still being dialed, once one is connected. Without
+     * this, all watches of a new client would go to the first member and stay there.
      */
     private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** How often calls that wait are looked at, if nothing happens. */
+    /** How often waiting calls are checked if no event triggers a check. */
     private static final long LOOK_MILLIS = 100;
 
     private final EventLoop loop;
@@ -172,7 +172,7 @@ public final class Endpoints implements AutoCloseable {
         }
     }
 
-    /** Places the calls that wait. Time alone can change what is possible, so it repeats. */
+    /** Places the waiting calls. Repeats while any are left, because no event ends a pause. */
     private void look() {
         lookScheduled = false;
         if (nextLook != null) {
