@@ -70,7 +70,7 @@ final class Main {
                             delete(work);
                         }));
         Make ours = new Make("Jarnetes", parts.get(1));
-        Make theirs = new Make(THEIRS, parts.get(2));
+        Make theirs = new Make(api ? "kube-apiserver" : THEIRS, parts.get(2));
         Make together = new Make("Jarnetes, one JVM", parts.get(3));
         Make etcd = new Make(THEIRS, parts.get(3));
         List<Make> peers = parts.get(2).isEmpty() ? List.of() : List.of(theirs);
@@ -88,7 +88,7 @@ final class Main {
                     new FirstCreations(figures, work, pki, loops, etcd).run(ours, peers);
             default -> throw new IllegalArgumentException("unknown area " + words.getFirst());
         }
-        String table = figures.table(api ? "kube-apiserver" : THEIRS);
+        String table = figures.table(theirs.name());
         System.out.print(table);
         Files.writeString(Path.of(words.get(2)), table);
         List<String> missed = figures.missed();

@@ -84,6 +84,10 @@ final class ApiProcess implements AutoCloseable {
         return made;
     }
 
+    String name() {
+        return make.name();
+    }
+
     private void awaitReady() throws IOException, InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(READY_SECONDS);
         while (true) {

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -30,18 +29,24 @@ final class ApiWatchers implements AutoCloseable {
     private final List<ApiConnection> connections = new ArrayList<>();
     private final List<Histogram> latencies = new ArrayList<>();
     private final AtomicLong delivered = new AtomicLong();
-    private final AtomicBoolean broken = new AtomicBoolean();
-    private volatile boolean closing;
+    private final String name;
+    private final CountDownLatch finished;
+
+    private ApiWatchers(String name, int number) {
+        this.name = name;
+        this.finished = new CountDownLatch(number);
+    }
 
     /**
      * Starts the watches; existing objects aren't counted.
      *
      * @param path of the collection
      * @param there how many objects it has, which each watcher receives first
+     * @param changes how many changes will follow
      */
-    static ApiWatchers start(ApiProcess server, String path, int number, int there)
+    static ApiWatchers start(ApiProcess server, String path, int number, int there, int changes)
             throws IOException, InterruptedException {
-        ApiWatchers all = new ApiWatchers();
+        ApiWatchers all = new ApiWatchers(server.name(), number);
         for (int i = 0; i < CONNECTIONS; i++) {
             all.connections.add(server.connect());
             // All watchers of a connection run on its event loop, so they can share a histogram.
@@ -49,7 +54,8 @@ final class ApiWatchers implements AutoCloseable {
         }
         CountDownLatch begun = new CountDownLatch(number);
         for (int i = 0; i < number; i++) {
-            Watcher watcher = all.new Watcher(all.latencies.get(i % CONNECTIONS), there, begun);
+            Watcher watcher =
+                    all.new Watcher(all.latencies.get(i % CONNECTIONS), there, changes, begun);
             all.connections
                     .get(i % CONNECTIONS)
                     .send(
@@ -65,16 +71,18 @@ final class ApiWatchers implements AutoCloseable {
         return all;
     }
 
-    /** Waits until all watchers together have received this many changes. */
-    void await(long events) throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
-        while (delivered.get() < events) {
-            if (broken.get() || System.nanoTime() > deadline) {
-                throw new IllegalStateException(
-                        "of " + events + " events " + delivered.get() + " came");
-            }
-            TimeUnit.MILLISECONDS.sleep(1);
+    /**
+     * Waits until each watcher has received all changes, or its watch has ended. Upstream ends
+     * watches whose events pile up, which happens on a slow machine.
+     *
+     * @return how many events all watchers together have received
+     */
+    long await() throws InterruptedException {
+        if (!finished.await(WAIT_SECONDS, TimeUnit.SECONDS)) {
+            throw new IllegalStateException(
+                    finished.getCount() + " watches of " + name + " are open but miss changes");
         }
+        return delivered.get();
     }
 
     /** How long changes took to arrive. */
@@ -84,7 +92,6 @@ final class ApiWatchers implements AutoCloseable {
 
     @Override
     public void close() {
-        closing = true;
         connections.forEach(ApiConnection::close);
     }
 
@@ -92,14 +99,16 @@ final class ApiWatchers implements AutoCloseable {
         private final CountDownLatch begun;
         private final Histogram histogram;
         private int before;
+        private int left;
         private int matched;
         private int digits;
         private long time;
         private long now;
 
-        Watcher(Histogram histogram, int before, CountDownLatch begun) {
+        Watcher(Histogram histogram, int before, int changes, CountDownLatch begun) {
             this.histogram = histogram;
             this.before = before;
+            this.left = changes;
             this.begun = begun;
         }
 
@@ -138,13 +147,16 @@ final class ApiWatchers implements AutoCloseable {
             } else {
                 histogram.add(now - sentAt);
                 delivered.incrementAndGet();
+                if (--left == 0) {
+                    finished.countDown();
+                }
             }
         }
 
         @Override
         public void end(int status) {
-            if (!closing) {
-                broken.set(true);
+            if (left > 0) {
+                finished.countDown();
             }
         }
     }

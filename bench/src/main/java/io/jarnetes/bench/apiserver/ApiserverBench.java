@@ -244,7 +244,8 @@ public final class ApiserverBench {
 
     private void watch(Side side, String path, boolean counts)
             throws IOException, InterruptedException {
-        try (ApiWatchers watchers = ApiWatchers.start(side.server, path, WATCHERS, WATCHED);
+        try (ApiWatchers watchers =
+                        ApiWatchers.start(side.server, path, WATCHERS, WATCHED, CHANGES);
                 ApiConnection writer = side.server.connect()) {
             double cpu = side.server.cpuMicros();
             long began = System.nanoTime();
@@ -261,14 +262,21 @@ public final class ApiserverBench {
                         // below.
                         status -> {});
             }
-            long events = (long) WATCHERS * CHANGES;
-            watchers.await(events);
+            long all = (long) WATCHERS * CHANGES;
+            long events = watchers.await();
+            // The events that an ended watch misses would be the late ones, so leaving them out
+            // flatters the latency. Only the peer gets that advantage.
+            if (side.our && events < all) {
+                throw new IllegalStateException(
+                        "our server ended watches: of " + all + " events " + events + " came");
+            }
             if (counts) {
                 Histogram latencies = watchers.latencies();
                 figures.add("apiserver.watch.p50", "ms", side.our, latencies.percentile(50));
                 figures.add("apiserver.watch.p99", "ms", side.our, latencies.percentile(99));
                 double used = (side.server.cpuMicros() - cpu) / events;
                 figures.add("apiserver.watch.cpu", "µs per event", side.our, used);
+                figures.add("apiserver.watch.delivered", "%", side.our, 100.0 * events / all);
             }
         }
     }
