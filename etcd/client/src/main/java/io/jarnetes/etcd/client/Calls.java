@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.client;
 
+import com.google.protobuf.MessageLite;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.jarnetes.etcd.client.grpc.Call;
@@ -11,12 +12,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Unary calls as futures, and the rules for retrying them. */
+/** Unary calls as futures, and the rules for repeating calls. */
 final class Calls {
     private static final int MAX_ATTEMPTS = 30;
     private static final long FIRST_BACKOFF_MILLIS = 20;
     private static final long MAX_BACKOFF_MILLIS = 500;
     private static final int ATTEMPTS_A_BACKOFF = 6;
+
+    /** The largest request that Go's client sends. */
+    private static final int GO_MAX_REQUEST_BYTES = 2 << 20;
 
     private final Endpoints endpoints;
     private final Duration timeout;
@@ -49,6 +53,17 @@ final class Calls {
     /** A call that is never retried; the time-out applies to each part. */
     RangeParts stream(RangeRequest request) {
         return new RangeParts(endpoints, request, timeout);
+    }
+
+    /**
+     * Whether a stream that ended with this status may be opened again. Like upstream, any failure
+     * that isn't temporary or specific to one member ends it for good.
+     */
+    boolean mayReopen(Status status) {
+        return switch (status.getCode()) {
+            case UNAVAILABLE, INTERNAL, CANCELLED, OK, RESOURCE_EXHAUSTED -> !endpoints.isClosed();
+            default -> false;
+        };
     }
 
     private <Q, R, T> CompletableFuture<T> start(Attempts<Q, R, T> attempts) {
@@ -139,8 +154,23 @@ final class Calls {
             if (again && timeIsLeft && !endpoints.isClosed() && made < MAX_ATTEMPTS) {
                 endpoints.loop().schedule(this::next, backoff, TimeUnit.MILLISECONDS);
             } else {
-                completeExceptionally(new EtcdException(status));
+                completeExceptionally(new EtcdException(explained(status)));
             }
+        }
+
+        /**
+         * Go's client refuses a large request itself, and kube-apiserver shows that text. We leave
+         * the decision to the member, whose limit may be higher, but report a refusal like Go.
+         */
+        private Status explained(Status status) {
+            if (status.getCode() == Status.Code.RESOURCE_EXHAUSTED
+                    && request instanceof MessageLite message
+                    && message.getSerializedSize() > GO_MAX_REQUEST_BYTES) {
+                return status.withDescription(
+                        "trying to send message larger than max (%s vs. %s)"
+                                .formatted(message.getSerializedSize(), GO_MAX_REQUEST_BYTES));
+            }
+            return status;
         }
     }
 }

@@ -83,7 +83,7 @@ public final class LeaseKeeper implements AutoCloseable {
 
     private void broken(Status status) {
         stream = null;
-        if (Failures.mayPass(status) && !calls.endpoints().isClosed()) {
+        if (calls.mayReopen(status)) {
             loop.schedule(() -> run(this::open), RETRY_MILLIS, TimeUnit.MILLISECONDS);
         } else {
             lost(new EtcdException(status));

@@ -168,7 +168,7 @@ final class WatchSession implements WatchClient.Watch {
             return;
         }
         stream = null;
-        if (!Failures.mayPass(status) || calls.endpoints().isClosed()) {
+        if (!calls.mayReopen(status)) {
             end(0, new EtcdException(status));
             return;
         }

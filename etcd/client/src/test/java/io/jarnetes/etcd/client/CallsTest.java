@@ -2,14 +2,20 @@ package io.jarnetes.etcd.client;
 
 import static io.jarnetes.etcd.client.EtcdClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.grpc.Status;
 import io.jarnetes.base.TestPorts;
 import io.jarnetes.etcd.client.EtcdException.Code;
+import io.jarnetes.etcd.client.grpc.Call;
+import io.jarnetes.etcd.client.grpc.Endpoints;
 import io.jarnetes.etcd.client.kv.Keys;
 import io.jarnetes.etcd.client.kv.Op;
 import io.jarnetes.etcd.client.kv.OpResult;
+import io.jarnetes.etcd.client.kv.RangeOptions;
+import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
+import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.PutResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
 import io.jarnetes.etcd.proto.mvccpb.KeyValue;
@@ -42,6 +48,11 @@ class CallsTest {
 
     /** Says that the server has begun no call, and takes none. */
     private static final byte[] GO_AWAY = {0, 0, 8, 7, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0};
+
+    private static final byte[] PING = {0, 0, 8, 6, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0};
+
+    /** Ends the first call with nothing but the HTTP status 404. */
+    private static final byte[] NOT_FOUND = {0, 0, 1, 1, 5, 0, 0, 0, 1, (byte) 0x8d};
 
     private final MultiThreadIoEventLoopGroup loops =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
@@ -101,6 +112,19 @@ class CallsTest {
         member.puts.next().end(Status.NOT_FOUND.withDescription("100 % schön\nund 😀"));
         assertThat(failure(put)).hasMessage("100 % schön\nund 😀");
         assertThat(failure(put).code()).isEqualTo(Code.NOT_FOUND);
+    }
+
+    @Test
+    void onlyARequestThatGoWouldNotSendIsRefusedInGosWords() throws Exception {
+        Status refusal = Status.RESOURCE_EXHAUSTED.withDescription("over the member's limit");
+        var small = client.kv().put(A, new byte[2_097_145]);
+        member.puts.next().end(refusal);
+        assertThat(failure(small)).hasMessage("over the member's limit");
+
+        var large = client.kv().put(A, new byte[2_097_146]);
+        member.puts.next().end(refusal);
+        assertThat(failure(large))
+                .hasMessage("trying to send message larger than max (2097153 vs. 2097152)");
     }
 
     @Test
@@ -192,6 +216,82 @@ class CallsTest {
             assertThat(Duration.ofNanos(System.nanoTime() - began))
                     .isGreaterThan(Duration.ofMillis(200));
             assertThat(put).isNotDone();
+        }
+    }
+
+    @Test
+    void aSilentMemberIsPingedAndThenGivenUp() throws Exception {
+        try (ServerSocket server = listen();
+                EtcdClient direct =
+                        new EtcdClient(
+                                new EtcdClientConfig(
+                                        List.of(urlOf(server)),
+                                        null,
+                                        MINUTE,
+                                        Duration.ofMillis(10)),
+                                loops)) {
+            var put = direct.kv().put(A, A);
+            try (Socket socket = server.accept()) {
+                socket.setSoTimeout((int) MINUTE.toMillis());
+                socket.getOutputStream().write(SETTINGS);
+                assertThat(socket.getInputStream().readAllBytes()).endsWith(PING);
+            }
+            assertThat(failure(put)).hasMessageEndingWith("the member doesn't answer pings");
+        }
+    }
+
+    @Test
+    void theErrorSaysThatAServerDoesNotSpeakGrpc() throws Exception {
+        try (ServerSocket server = listen();
+                EtcdClient direct = clientOf(urlOf(server))) {
+            var put = direct.kv().put(A, Keys.utf8("~"));
+            try (Socket socket = server.accept()) {
+                socket.getOutputStream().write(SETTINGS);
+                readUpTo(socket, '~');
+                socket.getOutputStream().write(NOT_FOUND);
+                assertThat(failure(put))
+                        .hasMessageStartingWith("the answer isn't gRPC: HTTP status 404");
+                assertThat(failure(put).code()).isEqualTo(Code.UNIMPLEMENTED);
+            }
+        }
+    }
+
+    @Test
+    void theErrorSaysThatAServerDoesNotSpeakHttp2() throws Exception {
+        try (ServerSocket server = listen();
+                EtcdClient direct = clientOf(urlOf(server));
+                RangeParts parts = direct.kv().stream(RangeOptions.key(A));
+                Socket socket = server.accept()) {
+            socket.getOutputStream().write(Keys.utf8("HTTP/1.1 400 Bad Request\r\n\r\n"));
+            assertThatThrownBy(parts::next).hasMessageContaining("the answer isn't HTTP/2");
+        }
+    }
+
+    @Test
+    void aCallWhoseResponseCannotBeTakenIsNotRepeated() throws Exception {
+        CompletableFuture<Status> end = new CompletableFuture<>();
+        Call.Listener<PutResponse> listener =
+                new Call.Listener<>() {
+                    @Override
+                    public void onMessage(PutResponse response) {
+                        throw new OutOfMemoryError("too large");
+                    }
+
+                    @Override
+                    public void onClose(Status status, boolean sent) {
+                        end.complete(status);
+                    }
+                };
+        try (Endpoints endpoints = new Endpoints(List.of(member.url), null, MINUTE, loops.next())) {
+            endpoints.start(
+                    KVGrpc.getPutMethod(),
+                    PutRequest.getDefaultInstance(),
+                    Call.Options.DEFAULT,
+                    listener);
+            member.puts.next().answer(DONE);
+            Status status = end.get(1, TimeUnit.MINUTES);
+            assertThat(status.getCause()).isInstanceOf(OutOfMemoryError.class);
+            assertThat(new Calls(endpoints, MINUTE).mayReopen(status)).isFalse();
         }
     }
 

@@ -23,7 +23,7 @@ public final class Call<Q, R> implements Deadlines.Timed {
 
     /** Gets the events of a call, on the event loop. */
     public interface Listener<R> {
-        /** If this throws, the call is cancelled with that cause. */
+        /** If this throws, the call ends with UNKNOWN and that cause. */
         void onMessage(R response);
 
         /**
@@ -171,7 +171,8 @@ public final class Call<Q, R> implements Deadlines.Timed {
         } catch (InvalidProtocolBufferException e) {
             abort(Status.INTERNAL.withDescription("a response is damaged: " + e.getMessage()));
         } catch (RuntimeException | Error e) {
-            abort(Status.CANCELLED.withDescription("can't take a response: " + e).withCause(e));
+            // Not CANCELLED or INTERNAL: a watch would open again and get the same response.
+            abort(Status.UNKNOWN.withDescription("can't take a response: " + e).withCause(e));
         }
     }
 

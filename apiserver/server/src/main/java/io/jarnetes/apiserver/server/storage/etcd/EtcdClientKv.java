@@ -19,15 +19,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** {@link EtcdKv} over gRPC. Thread-safe; it doesn't close the client. */
 public final class EtcdClientKv implements EtcdKv {
-
-    private static final Pattern TOO_LARGE =
-            Pattern.compile("grpc: received message larger than max (?<sizes>\\(.*\\))");
 
     private final EtcdClient client;
     private final Set<WatchClient.Watch> watches = ConcurrentHashMap.newKeySet();
@@ -181,7 +176,7 @@ public final class EtcdClientKv implements EtcdKv {
     }
 
     private static StorageException translate(EtcdException e) {
-        String message = inGo(String.valueOf(e.getMessage()));
+        String message = inGo(e);
         if (e.isCompacted()) {
             return new StorageException(StorageException.Kind.EXPIRED, message, e);
         }
@@ -195,13 +190,12 @@ public final class EtcdClientKv implements EtcdKv {
         return new StorageException(kind, message, e);
     }
 
-    /** Go's client has its own message for a request that is too large, which it never sends. */
-    private static String inGo(String message) {
-        Matcher tooLarge = TOO_LARGE.matcher(message);
-        return tooLarge.matches()
-                ? "rpc error: code = ResourceExhausted desc = trying to send message larger than"
-                        + " max "
-                        + tooLarge.group("sizes")
+    /** Go's client gives etcd's own errors as they are, and gRPC's with their code. */
+    private static String inGo(EtcdException e) {
+        String message = String.valueOf(e.getMessage());
+        return e.code() == EtcdException.Code.RESOURCE_EXHAUSTED
+                        && !message.startsWith("etcdserver:")
+                ? "rpc error: code = ResourceExhausted desc = " + message
                 : message;
     }
 
