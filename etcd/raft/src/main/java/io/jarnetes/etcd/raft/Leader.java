@@ -17,9 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Leader {
     private final Raft raft;
     private final LeaderReads reads;
-
-    /** The member that leadership is being transferred to, 0 for none. */
-    private long transferee;
+    private final LeaderTransfer transfer;
 
     /**
      * The log may have an unapplied conf change up to this index; until it is applied, no other
@@ -32,15 +30,20 @@ final class Leader {
     Leader(Raft raft) {
         this.raft = raft;
         this.reads = new LeaderReads(raft);
+        this.transfer = new LeaderTransfer(raft);
     }
 
     long transferee() {
-        return transferee;
+        return transfer.transferee();
+    }
+
+    void abortTransfer() {
+        transfer.abort();
     }
 
     /** Forgets the old leadership; called at every change of term or role. */
     void reset() {
-        transferee = Ids.NONE;
+        transfer.abort();
         pendingConfIndex = 0;
         uncommittedBytes = 0;
         reads.reset();
@@ -109,7 +112,7 @@ final class Leader {
                                 + p
                                 + "]");
             }
-            case MSG_TRANSFER_LEADER -> transfer(m.from(), p);
+            case MSG_TRANSFER_LEADER -> transfer.begin(m.from(), p);
             default -> {
                 // Nothing else concerns a leader.
             }
@@ -140,9 +143,9 @@ final class Leader {
         if (self() == null) {
             throw new ProposalDroppedException("the leader was removed");
         }
-        if (transferee != Ids.NONE) {
+        if (transferee() != Ids.NONE) {
             throw new ProposalDroppedException(
-                    "transfer of leadership to " + Ids.hex(transferee) + " is in progress");
+                    "transfer of leadership to " + Ids.hex(transferee()) + " is in progress");
         }
         List<Entry> entries = new ArrayList<>(m.entries().size());
         for (Entry e : m.entries()) {
@@ -284,7 +287,7 @@ final class Leader {
             do {
                 sent = raft.replication.maybeSendAppend(m.from(), false);
             } while (sent);
-            finishTransfer(m.from(), p);
+            transfer.finish(m.from(), p);
         }
     }
 
@@ -321,71 +324,6 @@ final class Leader {
         p.pause();
     }
 
-    // ---- transfer of leadership (thesis §3.10)
-
-    private void transfer(long to, Progress p) {
-        if (p.isLearner()) {
-            raft.trace.debug(
-                    raft.me() + " is learner. Ignored transferring leadership to " + Ids.hex(to));
-            return;
-        }
-        if (transferee == to) {
-            raft.trace.info(
-                    raft.me()
-                            + " [term "
-                            + raft.term
-                            + "] transfer leadership to "
-                            + Ids.hex(to)
-                            + " is in progress, ignores request to same node "
-                            + Ids.hex(to));
-            return;
-        }
-        if (transferee != Ids.NONE) {
-            raft.trace.info(
-                    raft.me()
-                            + " [term "
-                            + raft.term
-                            + "] abort previous transferring leadership"
-                            + " to "
-                            + Ids.hex(transferee));
-            transferee = Ids.NONE;
-        }
-        if (to == raft.id) {
-            raft.trace.debug(
-                    raft.me() + " is already leader. Ignored transferring leadership to self");
-            return;
-        }
-        raft.trace.info(
-                raft.me()
-                        + " [term "
-                        + raft.term
-                        + "] starts to transfer leadership to "
-                        + Ids.hex(to));
-        raft.electionElapsed = 0;
-        transferee = to;
-        if (!finishTransfer(to, p)) {
-            raft.replication.sendAppend(to);
-        }
-    }
-
-    /** Tells the transferee to campaign once it has the whole log. */
-    private boolean finishTransfer(long from, Progress p) {
-        if (from != transferee || p.match() != raft.log.lastIndex()) {
-            return false;
-        }
-        raft.trace.info(
-                raft.me()
-                        + " sends MsgTimeoutNow to "
-                        + Ids.hex(from)
-                        + " as it has up-to-date log");
-        raft.outbox.send(Message.of(MessageType.MSG_TIMEOUT_NOW).to(from));
-        return true;
-    }
-
-    void abortTransfer() {
-        transferee = Ids.NONE;
-    }
-
     // ---- configuration
 
     /**
@@ -410,8 +348,8 @@ final class Leader {
                 }
             }
         }
-        if (!raft.tracker.voters().contains(transferee)) {
-            transferee = Ids.NONE;
+        if (!raft.tracker.voters().contains(transferee())) {
+            transfer.abort();
         }
     }
 
@@ -423,7 +361,7 @@ final class Leader {
         if (!raft.tracker.membership().autoLeave() || raft.log.applied() < pendingConfIndex) {
             return;
         }
-        if (transferee != Ids.NONE || self() == null) {
+        if (transferee() != Ids.NONE || self() == null) {
             return; // the next applied entry, or the next leader, tries again
         }
         raft.trace.info(
