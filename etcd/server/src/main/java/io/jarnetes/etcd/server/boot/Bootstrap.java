@@ -20,30 +20,18 @@ import io.jarnetes.etcd.storage.membership.MemberIds;
 import io.jarnetes.etcd.storage.membership.MemberJson;
 import io.jarnetes.etcd.storage.snap.Snapshotter;
 import io.jarnetes.etcd.storage.wal.Wal;
-import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.OptionalLong;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 
 /**
  * Gets a member's state from its configuration and its files, in upstream's order: directories,
  * database, write-ahead log, membership. {@link Restart} handles members that already have a log.
  */
 public final class Bootstrap {
-    /**
-     * How long to wait for names that don't resolve. Each member is compared with all others, and
-     * most pairs differ.
-     */
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
-
     private final EtcdConfig config;
+    private final InitialCluster initial;
     private final Disk disk;
     private final RemoteCluster remote;
     private final StoreOpener opener;
@@ -56,6 +44,7 @@ public final class Bootstrap {
     public Bootstrap(
             EtcdConfig config, Disk disk, RemoteCluster remote, LongSupplier leaseTime, Log log) {
         this.config = config;
+        this.initial = new InitialCluster(config);
         this.disk = disk;
         this.remote = remote;
         this.opener = new StoreOpener(config, disk, leaseTime);
@@ -128,8 +117,9 @@ public final class Bootstrap {
     // A new cluster
 
     private BootState startNew() {
-        List<Member> members = initialMembers();
-        Member self = self(members);
+        List<Member> members = initial.members();
+        Member self = initial.self(members);
+        initial.checkUrls(self);
         long clusterId = MemberIds.cluster(members.stream().map(Member::id).toList());
         refuseBootstrapped(self);
         Snapshotter snapshotter = snapshotter();
@@ -170,106 +160,12 @@ public final class Bootstrap {
                 List.of());
     }
 
-    /** Ordered by id, like upstream's first conf changes. */
-    private List<Member> initialMembers() {
-        List<Member> members = new ArrayList<>();
-        for (Map.Entry<String, List<String>> entry : config.cluster().initial().entrySet()) {
-            members.add(
-                    Member.create(
-                            entry.getKey(),
-                            entry.getValue().stream().sorted().toList(),
-                            config.cluster().token(),
-                            OptionalLong.empty(),
-                            false));
-        }
-        members.sort((a, b) -> Long.compareUnsigned(a.id(), b.id()));
-        return members;
-    }
-
-    private Member self(List<Member> members) {
-        Member self =
-                members.stream()
-                        .filter(m -> m.name().equals(config.name()))
-                        .findFirst()
-                        .orElseThrow(() ->
-                                new BootException(
-                                        "couldn't find local name \""
-                                                + config.name()
-                                                + "\" in the initial cluster"
-                                                + " configuration"));
-        requireAdvertised(self);
-        requireDistinct();
-        return self;
-    }
-
-    /** Refuses a configuration in which two members have the same URL. */
-    private void requireDistinct() {
-        Map<String, List<String>> initial = new TreeMap<>(config.cluster().initial());
-        List<String> urls = initial.values().stream().flatMap(List::stream).toList();
-        if (urls.stream().distinct().count() < urls.size()) {
-            String text =
-                    initial.entrySet().stream()
-                            .flatMap(e -> e.getValue().stream().map(url -> e.getKey() + "=" + url))
-                            .sorted()
-                            .collect(Collectors.joining(","));
-            throw new BootException("initial cluster " + text + " has duplicate url");
-        }
-    }
-
-    private void requireAdvertised(Member self) {
-        var advertised = new TreeSet<String>();
-        config.urls().advertisePeer().forEach(url -> advertised.add(url.toString()));
-        var named = new TreeSet<>(self.peerUrls());
-        if (PeerUrls.same(advertised, named)) {
-            return;
-        }
-        var missing = new TreeSet<>(named);
-        missing.removeAll(advertised);
-        if (!missing.isEmpty()) {
-            throw new BootException(
-                    "--initial-cluster has "
-                            + config.name()
-                            + "="
-                            + String.join("," + config.name() + "=", missing)
-                            + " but missing from --initial-advertise-peer-urls="
-                            + String.join(",", advertised)
-                            + difference(config.urls().advertisePeer(), self.peerUrls()));
-        }
-        advertised.removeAll(named);
-        throw new BootException(
-                "--initial-advertise-peer-urls has "
-                        + String.join(",", advertised)
-                        + " but missing from --initial-cluster="
-                        + config.name()
-                        + "="
-                        + String.join("," + config.name() + "=", named));
-    }
-
-    /** How two lists of URLs differ, in upstream's words. */
-    private static String difference(List<URI> advertised, List<String> named) {
-        List<String> left = advertised.stream().map(URI::toString).sorted().toList();
-        List<String> right = named.stream().sorted().toList();
-        if (left.size() != right.size()) {
-            return " (len(" + quoted(left) + ") != len(" + quoted(right) + "))";
-        }
-        for (int i = 0; i < left.size(); i++) {
-            if (!left.get(i).equals(right.get(i))) {
-                return " (resolved urls: \"" + left.get(i) + "\" != \"" + right.get(i) + "\")";
-            }
-        }
-        return "";
-    }
-
-    private static String quoted(List<String> words) {
-        return words.stream().map(w -> "\"" + w + "\"").collect(Collectors.joining(" ", "[", "]"));
-    }
-
     /**
      * Refuses to start if the cluster already knows this member. It must have lost its disk, and
      * has to be removed and added again.
      */
     private void refuseBootstrapped(Member self) {
-        List<String> others = othersUrls(self.name());
+        List<String> others = initial.othersUrls();
         if (others.isEmpty()) {
             return;
         }
@@ -288,14 +184,6 @@ public final class Bootstrap {
                                 + " --initial-cluster-state=existing");
             }
         }
-    }
-
-    private List<String> othersUrls(String self) {
-        return config.cluster().initial().entrySet().stream()
-                .filter(e -> !e.getKey().equals(self))
-                .flatMap(e -> e.getValue().stream())
-                .sorted()
-                .toList();
     }
 
     private Wal createWal(long memberId, long clusterId) {
@@ -319,7 +207,7 @@ public final class Bootstrap {
     // Joining
 
     private BootState join() {
-        List<String> others = othersUrls(config.name());
+        List<String> others = initial.othersUrls();
         RemoteCluster.Found found = remote.findWith(config.cluster().initial().size(), others);
         if (found == null) {
             throw new BootException(
@@ -328,17 +216,8 @@ public final class Bootstrap {
                             + " answered; --initial-cluster-state=existing needs a running member");
         }
         requireCompatible(others);
-        List<Member> members = matched(found.members());
-        Member self =
-                members.stream()
-                        .filter(m -> m.name().equals(config.name()))
-                        .findFirst()
-                        .orElseThrow(() ->
-                                new BootException(
-                                        "couldn't find local name \""
-                                                + config.name()
-                                                + "\" in the initial cluster"
-                                                + " configuration"));
+        List<Member> members = initial.matched(found.members());
+        Member self = initial.self(members);
         Snapshotter snapshotter = snapshotter();
         Backend backend = openBackend();
         Wal wal = createWal(self.id(), found.clusterId());
@@ -360,35 +239,6 @@ public final class Bootstrap {
                 0,
                 opener.synced(),
                 members.stream().filter(m -> m.id() != self.id()).toList());
-    }
-
-    /** The running members, matched with the names in the configuration by their peer URLs. */
-    private List<Member> matched(List<Member> running) {
-        Map<String, List<String>> named = config.cluster().initial();
-        if (named.size() != running.size()) {
-            throw new BootException(
-                    "error validating peerURLs: member count is unequal: --initial-cluster names "
-                            + named.size()
-                            + " members, the cluster has "
-                            + running.size()
-                            + " (was this one added with etcdctl member add?)");
-        }
-        List<Member> members = new ArrayList<>();
-        for (Member member : running) {
-            String name =
-                    named.entrySet().stream()
-                            .filter(e -> PeerUrls.same(e.getValue(), member.peerUrls(), PATIENCE))
-                            .map(Map.Entry::getKey)
-                            .findFirst()
-                            .orElseThrow(() ->
-                                    new BootException(
-                                            "error validating peerURLs: unmatched member"
-                                                    + " while checking PeerURLs: "
-                                                    + String.join(",", member.peerUrls())
-                                                    + " is not in --initial-cluster"));
-            members.add(member.withAttributes(name, member.clientUrls()));
-        }
-        return members;
     }
 
     private void requireCompatible(List<String> peers) {
