@@ -1,10 +1,6 @@
 package io.jarnetes.controllermanager.deployment;
 
-import io.jarnetes.controllermanager.framework.Hashes;
-import io.jarnetes.kubeclient.Resource;
-import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
-import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.workloads.Deployment;
 import io.jarnetes.kubemodel.objects.workloads.ReplicaSet;
 import java.time.Instant;
@@ -136,7 +132,7 @@ final class Rollout {
             return set;
         }
         long revision = nextRevision();
-        ObjectNode tree = fresh();
+        ObjectNode tree = NewReplicaSet.of(deployment);
         int size = initialSize();
         tree.withObjectProperty("spec").put("replicas", size);
         boolean unused = ReplicaSets.annotate(tree, deployment, revision);
@@ -155,43 +151,6 @@ final class Rollout {
         }
         int room = bounds.most() - ReplicaSets.sizes(old);
         return Math.max(0, Math.min(room, bounds.replicas()));
-    }
-
-    /**
-     * The tree of a new ReplicaSet with the Deployment's template; its name contains the template's
-     * hash.
-     */
-    private ObjectNode fresh() {
-        ObjectNode template = (ObjectNode) deployment.template().deepCopy();
-        int collisions = deployment.collisionCount();
-        String hash = Hashes.template(template, collisions);
-        template.withObjectProperty("metadata")
-                .withObjectProperty("labels")
-                .put(ReplicaSets.HASH_LABEL, hash);
-        ObjectNode selector =
-                deployment.selectorTree() instanceof ObjectNode object
-                        ? object.deepCopy()
-                        : Trees.object();
-        selector.withObjectProperty("matchLabels").put(ReplicaSets.HASH_LABEL, hash);
-        ObjectNode metadata =
-                Json.of(
-                        "name", name(hash),
-                        "namespace", deployment.namespace(),
-                        "labels", Trees.at(template, "metadata", "labels").deepCopy());
-        metadata.withArrayProperty("ownerReferences")
-                .add(Resource.DEPLOYMENTS.controllerReference(deployment).tree());
-        ObjectNode spec = Json.of("replicas", 0, "selector", selector, "template", template);
-        int minReadySeconds = deployment.minReadySeconds();
-        if (minReadySeconds != 0) {
-            spec.put("minReadySeconds", minReadySeconds);
-        }
-        return Json.of("metadata", metadata, "spec", spec);
-    }
-
-    private String name(String hash) {
-        int room = 253 - 1 - hash.length();
-        String name = deployment.name();
-        return (name.length() > room ? name.substring(0, room) : name) + "-" + hash;
     }
 
     private void roll() {
