@@ -43,11 +43,7 @@ public final class JavaLogs extends Handler {
     /** The configuration as a class: java.util.logging calls its constructor. */
     public static final class Config {
         public Config() throws IOException {
-            // gRPC's server warns whenever a client leaves before it has its answer.
-            String lines =
-                    "handlers="
-                            + JavaLogs.class.getName()
-                            + "\n.level=WARNING\nio.grpc.netty.NettyServerHandler.level=SEVERE\n";
+            String lines = "handlers=" + JavaLogs.class.getName() + "\n.level=WARNING\n";
             LogManager.getLogManager()
                     .readConfiguration(
                             new ByteArrayInputStream(lines.getBytes(StandardCharsets.UTF_8)));
