@@ -6,6 +6,7 @@ import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.objects.Lease;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.snapshots.Snapshots;
@@ -37,7 +38,6 @@ final class UpRehearsal {
     private static final long LOOK_NANOS = 20_000_000;
     private static final Pattern ENDPOINT = Pattern.compile("https://[0-9.:]+");
     private static final String NAME = "rehearsal";
-    private static final String NODE_LEASES = "kube-node-lease";
     private static final int LEASES = 4;
 
     /** Together often enough for the thresholds of {@code hack/lib/train}. */
@@ -101,7 +101,8 @@ final class UpRehearsal {
         try (ExecutorService nodes = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < LEASES; i++) {
                 ObjectNode lease = Json.of("metadata", Json.of("name", NAME + i));
-                nodes.execute(() -> renew(api, api.create(Resource.LEASES, NODE_LEASES, lease)));
+                nodes.execute(
+                        () -> renew(api, api.create(Resource.LEASES, Lease.NODE_NAMESPACE, lease)));
             }
         }
     }

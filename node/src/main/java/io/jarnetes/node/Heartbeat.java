@@ -7,6 +7,7 @@ import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.objects.Lease;
 import java.time.Clock;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,6 @@ import tools.jackson.databind.node.ObjectNode;
 /** Renews a node's Lease in kube-node-lease. Used by a single thread. */
 final class Heartbeat {
 
-    private static final String NAMESPACE = "kube-node-lease";
     private static final int LEASE_SECONDS = 40;
 
     /** A quarter of the lease's duration, as in kubelets. */
@@ -55,11 +55,13 @@ final class Heartbeat {
         try {
             KubeObject current = lease;
             if (current == null) {
-                current = client.find(Resource.LEASES, NAMESPACE, node.name()).orElse(null);
+                current =
+                        client.find(Resource.LEASES, Lease.NODE_NAMESPACE, node.name())
+                                .orElse(null);
             }
             lease =
                     current == null
-                            ? client.create(Resource.LEASES, NAMESPACE, fresh())
+                            ? client.create(Resource.LEASES, Lease.NODE_NAMESPACE, fresh())
                             : client.update(Resource.LEASES, renewed(current));
         } catch (ApiException e) {
             lease = null;
@@ -68,7 +70,7 @@ final class Heartbeat {
     }
 
     private ObjectNode fresh() {
-        ObjectNode metadata = Json.of("name", node.name(), "namespace", NAMESPACE);
+        ObjectNode metadata = Json.of("name", node.name(), "namespace", Lease.NODE_NAMESPACE);
         metadata.withArrayProperty("ownerReferences")
                 .add(
                         Json.of(

@@ -238,7 +238,7 @@ public final class NodeLifecycleController {
 
     private boolean silent(Node node) {
         String lease =
-                leases.get("kube-node-lease", node.name())
+                leases.get(Lease.NODE_NAMESPACE, node.name())
                         .map(found -> new Lease(found).renewTime())
                         .orElse("");
         Condition ready = node.condition("Ready");

@@ -5,6 +5,9 @@ import io.jarnetes.kubemodel.KubeObject;
 /** A Lease: it names who is elected, or shows that a node is alive. */
 public final class Lease extends KubeObject {
 
+    /** The namespace with the Leases of nodes. */
+    public static final String NODE_NAMESPACE = "kube-node-lease";
+
     public Lease(KubeObject object) {
         super(object);
     }

@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.objects.Lease;
 import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
@@ -15,7 +16,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class NodeAuthorizer implements Authorizer {
 
-    private static final String NODE_LEASES = "kube-node-lease";
     private static final Set<String> READ = Set.of("get", "list", "watch");
     private static final Set<String> WRITE = Set.of("get", "create", "update", "patch", "delete");
 
@@ -140,7 +140,7 @@ public final class NodeAuthorizer implements Authorizer {
         if (!WRITE.contains(asked.verb())) {
             return no("can only get, create, update, patch, or delete a node lease");
         }
-        if (!asked.namespace().equals(NODE_LEASES)) {
+        if (!asked.namespace().equals(Lease.NODE_NAMESPACE)) {
             return no("can only access leases in the \"kube-node-lease\" system namespace");
         }
         return asked.verb().equals("create") || asked.name().equals(node)

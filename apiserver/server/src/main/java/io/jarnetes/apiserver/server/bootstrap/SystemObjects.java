@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.bootstrap;
 import io.jarnetes.apiserver.schema.ApiGroup;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.objects.Lease;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ final class SystemObjects {
 
     static List<ObjectNode> namespaces() {
         List<ObjectNode> namespaces = new ArrayList<>();
-        for (String name : List.of("kube-system", "kube-public", "kube-node-lease", "default")) {
+        for (String name : List.of("kube-system", "kube-public", Lease.NODE_NAMESPACE, "default")) {
             namespaces.add(object("v1", "Namespace", "", name));
         }
         return namespaces;

@@ -9,6 +9,7 @@ import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.objects.Lease;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -308,7 +309,7 @@ final class NodeRestriction implements AdmissionPlugin {
     }
 
     private static void lease(String node, AdmissionAttributes attributes) {
-        if (!attributes.namespace().equals("kube-node-lease")) {
+        if (!attributes.namespace().equals(Lease.NODE_NAMESPACE)) {
             throw Refusals.forbidden(
                     attributes,
                     "can only access leases in the \"kube-node-lease\" system namespace");
