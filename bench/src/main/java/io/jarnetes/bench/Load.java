@@ -30,6 +30,9 @@ final class Load implements AutoCloseable {
     private volatile boolean measuring;
     private volatile boolean stopping;
 
+    /** The longest of the operations that were open when the measurement ended, in nanoseconds. */
+    private final AtomicLong longestOpen = new AtomicLong();
+
     private Load(Workload workload, Connections connections, int clientCount, long operations) {
         this.workload = workload;
         this.ended = new CountDownLatch(clientCount);
@@ -83,6 +86,7 @@ final class Load implements AutoCloseable {
         long start = System.nanoTime();
         measuring = true;
         stretch.run();
+        stopping = true;
         measuring = false;
         long nanos = System.nanoTime() - start;
         double cpuUsed = cpuMicros.getAsDouble() - cpu;
@@ -96,7 +100,7 @@ final class Load implements AutoCloseable {
                 all.total() * 1e9 / nanos,
                 all.percentile(50),
                 all.percentile(99),
-                all.percentile(100),
+                Math.max(all.percentile(100), longestOpen.get() / 1e6),
                 cpuUsed / all.total());
     }
 
@@ -143,6 +147,9 @@ final class Load implements AutoCloseable {
                 failure.compareAndSet(null, failed);
             } else if (measuring) {
                 histogram.add(System.nanoTime() - began);
+            } else if (stopping) {
+                // A request that the measured work has blocked may end just after that work.
+                longestOpen.accumulateAndGet(System.nanoTime() - began, Math::max);
             }
             begin();
         }
