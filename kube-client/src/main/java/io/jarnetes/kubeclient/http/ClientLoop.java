@@ -1,14 +1,9 @@
 package io.jarnetes.kubeclient.http;
 
-import io.netty.bootstrap.Bootstrap;
+import io.jarnetes.base.NettyTransport;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +24,7 @@ public final class ClientLoop {
                     new MultiThreadIoEventLoopGroup(
                             1,
                             new DefaultThreadFactory("kube-client", true),
-                            Epoll.isAvailable()
-                                    ? EpollIoHandler.newFactory()
-                                    : NioIoHandler.newFactory());
+                            NettyTransport.ioHandlers());
         }
         users++;
         return group.next();
@@ -42,12 +35,5 @@ public final class ClientLoop {
             group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
             group = null;
         }
-    }
-
-    /** A bootstrap with the kind of socket that fits an acquired loop. */
-    static Bootstrap bootstrap(EventLoop loop) {
-        return new Bootstrap()
-                .group(loop)
-                .channel(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class);
     }
 }

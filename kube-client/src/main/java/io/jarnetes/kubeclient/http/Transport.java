@@ -1,5 +1,6 @@
 package io.jarnetes.kubeclient.http;
 
+import io.jarnetes.base.NettyTransport;
 import io.jarnetes.base.tls.Tls;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
@@ -81,7 +82,9 @@ public final class Transport implements AutoCloseable {
         this.shared = shared;
         this.loop = shared.acquire();
         this.bootstrap =
-                ClientLoop.bootstrap(loop)
+                new Bootstrap()
+                        .group(loop)
+                        .channel(NettyTransport.clientChannel(loop))
                         .option(ChannelOption.TCP_NODELAY, true)
                         .option(
                                 ChannelOption.CONNECT_TIMEOUT_MILLIS,

@@ -32,7 +32,6 @@ import io.jarnetes.etcd.server.metrics.ServerMetrics;
 import io.jarnetes.etcd.server.metrics.Statistics;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
-import io.jarnetes.etcd.server.net.Sockets;
 import io.jarnetes.etcd.server.peer.PeerServer;
 import io.jarnetes.etcd.server.peer.PeerTransport;
 import io.jarnetes.etcd.server.peer.protocol.PeerConfig;
@@ -125,7 +124,7 @@ public final class EtcdServer implements AutoCloseable {
                                 config.urls().advertisePeer(),
                                 tls.dialling()),
                         new PeerMessages(member, statistics, this::failed),
-                        Sockets.peerLoops(runtime),
+                        runtime.peerLoops(),
                         new NetworkMetrics(metrics.registry(), boot.memberId(), statistics),
                         supervisor,
                         log);
@@ -173,7 +172,7 @@ public final class EtcdServer implements AutoCloseable {
         // a new member is written to disk.
         ServedTls tls = ServedTls.of(config);
         PeerQuestions questions =
-                new PeerQuestions(new PeerHttpClient(Sockets.peerLoops(runtime), tls.dialling()));
+                new PeerQuestions(new PeerHttpClient(runtime.peerLoops(), tls.dialling()));
         Disk disk = Disk.real();
         boolean initialized = disk.exists(config.walPath());
         Bootstrap bootstrap = new Bootstrap(config, disk, questions, time::nanoTime, log);

@@ -18,7 +18,6 @@ import io.jarnetes.etcd.server.duties.PeerQuestions;
 import io.jarnetes.etcd.server.duties.Reconfiguration;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
-import io.jarnetes.etcd.server.net.Sockets;
 import io.jarnetes.etcd.server.peer.Transport;
 import io.jarnetes.etcd.storage.membership.Member;
 import java.lang.reflect.Proxy;
@@ -76,7 +75,7 @@ class MembershipTest {
                                                     : null);
             PeerQuestions nobody =
                     new PeerQuestions(
-                            new PeerHttpClient(Sockets.peerLoops(cluster.runtime()), () -> null));
+                            new PeerHttpClient(cluster.runtime().peerLoops(), () -> null));
             Clock longAgo = Clock.fixed(Instant.EPOCH, ZoneOffset.UTC);
             Member added =
                     new Reconfiguration(member, connected, nobody, longAgo)

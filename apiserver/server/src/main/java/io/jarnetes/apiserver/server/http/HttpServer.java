@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.http;
 
+import io.jarnetes.base.NettyTransport;
 import io.jarnetes.base.tls.Tls;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -77,9 +78,8 @@ public final class HttpServer implements AutoCloseable {
      */
     public void listen(InetSocketAddress address) throws IOException {
         ServerBootstrap bootstrap =
-                new ServerBootstrap()
-                        .group(loops.group())
-                        .channel(loops.serverChannel())
+                NettyTransport.listener(loops.group(), options.sharedPort())
+                        .channel(NettyTransport.serverChannel(loops.group()))
                         .option(ChannelOption.SO_BACKLOG, BACKLOG)
                         .option(ChannelOption.SO_REUSEADDR, true)
                         .childOption(ChannelOption.TCP_NODELAY, true)
@@ -94,9 +94,6 @@ public final class HttpServer implements AutoCloseable {
                                         accept(channel);
                                     }
                                 });
-        if (options.sharedPort()) {
-            loops.sharePort(bootstrap);
-        }
         var bound = bootstrap.bind(address).awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw new IOException(bound.cause().getMessage(), bound.cause());

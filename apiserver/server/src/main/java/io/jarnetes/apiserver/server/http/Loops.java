@@ -1,46 +1,22 @@
 package io.jarnetes.apiserver.server.http;
 
-import io.netty.bootstrap.ServerBootstrap;
+import io.jarnetes.base.NettyTransport;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollServerSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.ServerSocketChannel;
-import io.netty.channel.socket.nio.NioChannelOption;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.channel.unix.UnixChannelOption;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
-import java.net.StandardSocketOptions;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Event loops and the type of server socket that fits them. Whoever creates them has to end them:
- * {@link #group()}{@code .shutdownGracefully()}.
+ * Event loops. Whoever creates them has to end them: {@link #group()}{@code .shutdownGracefully()}.
  */
-public record Loops(EventLoopGroup group, Class<? extends ServerSocketChannel> serverChannel) {
+public record Loops(EventLoopGroup group) {
 
-    /** Uses epoll if it is available, otherwise NIO. */
     public static Loops create(int threads) {
-        boolean epoll = Epoll.isAvailable();
-        IoHandlerFactory factory = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-        return new Loops(
-                new Group(threads, factory),
-                epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class);
-    }
-
-    /** Lets other processes listen on the same port. */
-    void sharePort(ServerBootstrap bootstrap) {
-        if (serverChannel == EpollServerSocketChannel.class) {
-            bootstrap.option(UnixChannelOption.SO_REUSEPORT, true);
-        } else {
-            bootstrap.option(NioChannelOption.of(StandardSocketOptions.SO_REUSEPORT), true);
-        }
+        return new Loops(new Group(threads, NettyTransport.ioHandlers()));
     }
 
     /**

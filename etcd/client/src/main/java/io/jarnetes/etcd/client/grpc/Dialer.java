@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.client.grpc;
 
+import io.jarnetes.base.NettyTransport;
 import io.jarnetes.base.tls.Tls;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
@@ -8,13 +9,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.channel.IoEventLoop;
-import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
@@ -75,7 +71,7 @@ final class Dialer {
         ChannelFuture connected =
                 new Bootstrap()
                         .group(loop)
-                        .channelFactory(this::newChannel)
+                        .channel(NettyTransport.clientChannel(loop))
                         .option(ChannelOption.SO_KEEPALIVE, true)
                         .handler(initializer(member, greeted))
                         .connect(addresses.getFirst(), member.port());
@@ -110,14 +106,6 @@ final class Dialer {
                 result.setFailure(done.cause());
             }
         });
-    }
-
-    private Channel newChannel() {
-        return Epoll.isAvailable()
-                        && loop instanceof IoEventLoop io
-                        && io.isIoType(EpollIoHandler.class)
-                ? new EpollSocketChannel()
-                : new NioSocketChannel();
     }
 
     private ChannelInitializer<Channel> initializer(Address member, Promise<Connection> greeted) {

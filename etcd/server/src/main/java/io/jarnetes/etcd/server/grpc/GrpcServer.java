@@ -1,6 +1,7 @@
 package io.jarnetes.etcd.server.grpc;
 
 import io.grpc.ServerServiceDefinition;
+import io.jarnetes.base.NettyTransport;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.etcd.server.net.Sockets;
@@ -76,8 +77,7 @@ public final class GrpcServer {
             throw new IOException("the server is closed");
         }
         ServerBootstrap bootstrap =
-                Sockets.listener(reusePort)
-                        .group(loops)
+                NettyTransport.listener(loops, reusePort)
                         .channel(Sockets.serverChannel(loops, address))
                         .childHandler(
                                 new ChannelInitializer<Channel>() {

@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.http;
 
+import io.jarnetes.base.NettyTransport;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.etcd.server.net.Sockets;
@@ -38,8 +39,7 @@ public final class HttpListener implements AutoCloseable {
             Log log)
             throws IOException {
         var bound =
-                Sockets.listener(reusePort)
-                        .group(loops)
+                NettyTransport.listener(loops, reusePort)
                         .channel(Sockets.serverChannel(loops, address))
                         .option(ChannelOption.SO_REUSEADDR, true)
                         .childHandler(

@@ -1,10 +1,8 @@
 package io.jarnetes.etcd.server.net;
 
+import io.jarnetes.base.NettyTransport;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -40,9 +38,7 @@ public record EtcdRuntime(
                 new MultiThreadIoEventLoopGroup(
                         loopThreads,
                         new DefaultThreadFactory("etcd-loop", true),
-                        Epoll.isAvailable()
-                                ? EpollIoHandler.newFactory()
-                                : NioIoHandler.newFactory()));
+                        NettyTransport.ioHandlers()));
     }
 
     /** Uses event loops that exist already. They are closed with this runtime. */
@@ -65,6 +61,11 @@ public record EtcdRuntime(
     /** These threads, with members that hand each other their messages directly. */
     public EtcdRuntime withLocalStreams() {
         return new EtcdRuntime(loops, background, commits, new LocalStreams());
+    }
+
+    /** The threads for connections between members. */
+    public PeerLoops peerLoops() {
+        return new PeerLoops(loops, commits, local);
     }
 
     /** To be called when all members are closed. */

@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.net;
 
+import io.jarnetes.base.NettyTransport;
 import io.jarnetes.base.tls.Tls;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
@@ -116,7 +117,7 @@ public final class PeerDialer {
         Bootstrap bootstrap =
                 new Bootstrap()
                         .group(loop)
-                        .channel(loops.clientChannel())
+                        .channel(NettyTransport.clientChannel(loops.group()))
                         .option(ChannelOption.TCP_NODELAY, true)
                         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, READ_TIMEOUT_MILLIS)
                         .handler(

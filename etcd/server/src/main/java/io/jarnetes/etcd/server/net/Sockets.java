@@ -1,18 +1,10 @@
 package io.jarnetes.etcd.server.net;
 
-import io.netty.bootstrap.ServerBootstrap;
-import io.netty.channel.Channel;
+import io.jarnetes.base.NettyTransport;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.ServerChannel;
-import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerDomainSocketChannel;
-import io.netty.channel.epoll.EpollServerSocketChannel;
-import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.channel.unix.DomainSocketAddress;
-import io.netty.channel.unix.UnixChannelOption;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -22,13 +14,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 
-/** Finds the socket classes that fit the event loops, and the addresses to listen on. */
+/** Turns listen URLs into TCP addresses or Unix domain sockets. */
 public final class Sockets {
     private Sockets() {}
-
-    private static boolean isEpoll(EventLoopGroup loops) {
-        return loops instanceof IoEventLoopGroup group && group.isIoType(EpollIoHandler.class);
-    }
 
     /** The kind of listening socket that fits the loops and the address. */
     public static Class<? extends ServerChannel> serverChannel(
@@ -36,12 +24,7 @@ public final class Sockets {
         if (address instanceof DomainSocketAddress) {
             return EpollServerDomainSocketChannel.class;
         }
-        return isEpoll(loops) ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
-    }
-
-    /** The kind of socket for dialling addresses that fits the loops. */
-    public static Class<? extends Channel> clientChannel(EventLoopGroup loops) {
-        return isEpoll(loops) ? EpollSocketChannel.class : NioSocketChannel.class;
+        return NettyTransport.serverChannel(loops);
     }
 
     /** Whether a URL names a socket in the file system. */
@@ -78,27 +61,6 @@ public final class Sockets {
     public static Path path(URI url) {
         String authority = url.getRawAuthority() == null ? "" : url.getRawAuthority();
         return Path.of(authority + url.getPath());
-    }
-
-    /**
-     * Creates the bootstrap of a listening socket.
-     *
-     * @param reusePort whether other sockets may listen on the same port
-     */
-    public static ServerBootstrap listener(boolean reusePort) {
-        ServerBootstrap bootstrap = new ServerBootstrap();
-        return reusePort ? bootstrap.option(UnixChannelOption.SO_REUSEPORT, true) : bootstrap;
-    }
-
-    public static PeerLoops peerLoops(EtcdRuntime runtime) {
-        return isEpoll(runtime.loops())
-                ? new PeerLoops(
-                        runtime.loops(),
-                        EpollSocketChannel.class,
-                        EpollServerSocketChannel.class,
-                        runtime.commits(),
-                        runtime.local())
-                : PeerLoops.nio(runtime.loops(), runtime.commits(), runtime.local());
     }
 
     /** The address of a listen URL. Like upstream, allows IP addresses and localhost. */

@@ -1,8 +1,8 @@
 package io.jarnetes.etcd.server.peer;
 
+import io.jarnetes.base.NettyTransport;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.etcd.server.net.PeerLoops;
-import io.jarnetes.etcd.server.net.Sockets;
 import io.jarnetes.etcd.server.tls.ClientHosts;
 import io.jarnetes.etcd.server.tls.Rejections;
 import io.netty.channel.Channel;
@@ -70,9 +70,8 @@ public final class PeerServer implements AutoCloseable {
             throws IOException {
         PeerLoops loops = transport.context().loops();
         var bound =
-                Sockets.listener(reusePort)
-                        .group(loops.group())
-                        .channel(loops.serverChannel())
+                NettyTransport.listener(loops.group(), reusePort)
+                        .channel(NettyTransport.serverChannel(loops.group()))
                         .option(ChannelOption.SO_REUSEADDR, true)
                         .childOption(ChannelOption.TCP_NODELAY, true)
                         .childHandler(

@@ -10,7 +10,6 @@ import io.jarnetes.etcd.server.grpc.GrpcLimits;
 import io.jarnetes.etcd.server.http.HttpListener;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
-import io.jarnetes.etcd.server.net.Sockets;
 import io.netty.handler.ssl.SslContext;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -143,8 +142,7 @@ final class GrpcProxyCommand implements ProxyProgram.Command {
                     new ProxySite(
                             members,
                             new PeerHttpClient(
-                                    Sockets.peerLoops(runtime),
-                                    () -> secure ? tls.dialled() : null),
+                                    runtime.peerLoops(), () -> secure ? tls.dialled() : null),
                             URI.create(
                                     (secure ? "https://" : "http://")
                                             + backends.getFirst().address()),

@@ -16,7 +16,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
-import io.jarnetes.etcd.server.net.Sockets;
+import io.jarnetes.base.NettyTransport;
 import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
 import java.time.Duration;
@@ -63,7 +63,7 @@ public final class Members extends Channel implements AutoCloseable {
         NettyChannelBuilder builder =
                 NettyChannelBuilder.forAddress(to.host(), to.port())
                         .eventLoopGroup(loops)
-                        .channelType(Sockets.clientChannel(loops))
+                        .channelType(NettyTransport.clientChannel(loops))
                         .directExecutor()
                         .maxInboundMessageSize(options.maxReceiveBytes());
         if (options.ping().isPositive()) {

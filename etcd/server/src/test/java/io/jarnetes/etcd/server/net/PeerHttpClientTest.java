@@ -30,7 +30,7 @@ class PeerHttpClientTest {
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final PeerHttpClient client =
             new PeerHttpClient(
-                    new PeerDialer(PeerLoops.nio(group, Runnable::run), () -> null),
+                    new PeerDialer(new PeerLoops(group, Runnable::run), () -> null),
                     PATIENT_MILLIS);
     private final ServerSocket peer = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"));
 

@@ -60,7 +60,7 @@ final class ClientHostsOfPeersTest {
 
     private CompletableFuture<PeerHttpClient.Response> ask(TestMember member, SslContext tls) {
         URI base = URI.create(member.self().peerUrls().getFirst());
-        return new PeerHttpClient(PeerLoops.nio(group, Runnable::run), () -> tls)
+        return new PeerHttpClient(new PeerLoops(group, Runnable::run), () -> tls)
                 .request("GET", base.resolve("/raft/probing"), Map.of(), Entry.NO_DATA, 5000);
     }
 

@@ -141,7 +141,7 @@ final class PeerTransportTest {
         try (TestCluster cluster = new TestCluster(1, false)) {
             TestMember m = cluster.members().getFirst();
             PeerHttpClient client =
-                    new PeerHttpClient(PeerLoops.nio(group, Runnable::run), () -> null);
+                    new PeerHttpClient(new PeerLoops(group, Runnable::run), () -> null);
             URI base = URI.create(m.self().peerUrls().getFirst());
             String cid = Long.toHexString(m.transport().context().config().clusterId());
             Map<String, String> good =
@@ -198,7 +198,7 @@ final class PeerTransportTest {
                             .trustManager(InsecureTrustManagerFactory.INSTANCE)
                             .build();
             PeerHttpClient client =
-                    new PeerHttpClient(PeerLoops.nio(group, Runnable::run), () -> nobody);
+                    new PeerHttpClient(new PeerLoops(group, Runnable::run), () -> nobody);
             assertThat(client.request("GET", base.resolve("/version"), Map.of(), new byte[0], 5000))
                     .failsWithin(10, TimeUnit.SECONDS);
             Eventually.until(

@@ -40,7 +40,7 @@ class RefusedHandshakesTest {
                 new PeerTransport(
                         new PeerConfig(1, 7, "3.6.14", List.of(), () -> tls),
                         new Deaf(),
-                        PeerLoops.nio(group, Runnable::run),
+                        new PeerLoops(group, Runnable::run),
                         PeerMetrics.NONE,
                         new Supervisor(Log.none(), failure -> {}),
                         Log.none());

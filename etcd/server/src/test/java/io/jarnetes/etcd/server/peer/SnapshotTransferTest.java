@@ -63,7 +63,7 @@ final class SnapshotTransferTest {
         return new PeerTransport(
                 new PeerConfig(id, 7, "3.6.14", List.of(), () -> null),
                 raft,
-                PeerLoops.nio(group, blocking),
+                new PeerLoops(group, blocking),
                 PeerMetrics.NONE,
                 new Supervisor(log, failure -> {}),
                 log);

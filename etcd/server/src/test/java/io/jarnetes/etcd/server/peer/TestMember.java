@@ -99,7 +99,7 @@ final class TestMember implements PeerRaft, AutoCloseable {
                 new PeerTransport(
                         config,
                         this,
-                        PeerLoops.nio(group, blocking, local),
+                        new PeerLoops(group, blocking, local),
                         PeerMetrics.NONE,
                         new Supervisor(log, failure -> {}),
                         log);
