@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.client.grpc;
 
+import io.jarnetes.etcd.proto.MetadataNames;
 import io.jarnetes.etcd.rpc.Deadlines;
 import io.jarnetes.etcd.rpc.HeaderTable;
 import java.io.ByteArrayOutputStream;
@@ -33,7 +34,7 @@ final class RequestHeaders {
         table.repeated(block, "content-type", "application/grpc");
         table.repeated(block, "te", "trailers");
         if (call.requiresLeader()) {
-            table.repeated(block, "hasleader", "true");
+            table.repeated(block, MetadataNames.HAS_LEADER, "true");
         }
         if (nanosLeft != Deadlines.NEVER) {
             HeaderTable.once(block, "grpc-timeout", timeout(nanosLeft));

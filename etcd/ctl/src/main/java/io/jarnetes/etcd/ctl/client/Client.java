@@ -8,6 +8,7 @@ import io.jarnetes.etcd.ctl.rpc.Code;
 import io.jarnetes.etcd.ctl.rpc.Connection;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.rpc.RpcException;
+import io.jarnetes.etcd.proto.MetadataNames;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthenticateRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthenticateResponse;
 import java.time.Duration;
@@ -213,13 +214,13 @@ public final class Client implements AutoCloseable {
 
     private Map<String, String> metadata(boolean needsLeader) {
         Map<String, String> metadata = new HashMap<>();
-        metadata.put("client-api-version", log.apiVersion());
+        metadata.put(MetadataNames.CLIENT_API_VERSION, log.apiVersion());
         if (needsLeader) {
-            metadata.put("hasleader", "true");
+            metadata.put(MetadataNames.HAS_LEADER, "true");
         }
         String current = token;
         if (current != null) {
-            metadata.put("token", current);
+            metadata.put(MetadataNames.TOKEN, current);
         }
         return metadata;
     }

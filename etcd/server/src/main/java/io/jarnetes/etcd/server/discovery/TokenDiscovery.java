@@ -10,6 +10,7 @@ import io.grpc.stub.AbstractBlockingStub;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.etcd.proto.MetadataNames;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthenticateRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
@@ -79,7 +80,7 @@ final class TokenDiscovery extends Registry {
                         .build();
         Metadata headers = new Metadata();
         headers.put(
-                Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER),
+                Metadata.Key.of(MetadataNames.TOKEN, Metadata.ASCII_STRING_MARSHALLER),
                 answered(() -> timed(AuthGrpc.newBlockingStub(service)).authenticate(request))
                         .getToken());
         return ClientInterceptors.intercept(

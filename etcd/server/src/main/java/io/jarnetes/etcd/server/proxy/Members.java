@@ -17,6 +17,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.jarnetes.base.NettyTransport;
+import io.jarnetes.etcd.proto.MetadataNames;
 import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
 import java.time.Duration;
@@ -33,9 +34,9 @@ public final class Members extends Channel implements AutoCloseable {
      */
     private static final List<Metadata.Key<String>> FORWARDED =
             List.of(
-                    Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER),
-                    Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER),
-                    Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER));
+                    Metadata.Key.of(MetadataNames.TOKEN, Metadata.ASCII_STRING_MARSHALLER),
+                    Metadata.Key.of(MetadataNames.AUTHORIZATION, Metadata.ASCII_STRING_MARSHALLER),
+                    Metadata.Key.of(MetadataNames.HAS_LEADER, Metadata.ASCII_STRING_MARSHALLER));
 
     private static final Context.Key<Metadata> CLIENT = Context.key("what the client said");
 

@@ -15,6 +15,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.jarnetes.base.metrics.Metrics.Counter;
 import io.jarnetes.base.metrics.Metrics.Histogram;
+import io.jarnetes.etcd.proto.MetadataNames;
 import io.jarnetes.etcd.server.apply.ServerError;
 import io.jarnetes.etcd.server.member.Caller;
 import io.jarnetes.etcd.server.member.EtcdMember;
@@ -33,10 +34,11 @@ import org.jspecify.annotations.Nullable;
 public final class CallInterceptor implements ServerInterceptor {
     private static final Context.Key<Caller> CALLER = Context.key("caller");
     private static final Context.Key<Boolean> REQUIRES_LEADER = Context.key("requires-leader");
-    private static final Metadata.Key<String> TOKEN = key("token");
-    private static final Metadata.Key<String> AUTHORIZATION = key("authorization");
-    private static final Metadata.Key<String> HAS_LEADER = key("hasleader");
-    private static final Metadata.Key<String> CLIENT_VERSION = key("client-api-version");
+    private static final Metadata.Key<String> TOKEN = key(MetadataNames.TOKEN);
+    private static final Metadata.Key<String> AUTHORIZATION = key(MetadataNames.AUTHORIZATION);
+    private static final Metadata.Key<String> HAS_LEADER = key(MetadataNames.HAS_LEADER);
+    private static final Metadata.Key<String> CLIENT_VERSION =
+            key(MetadataNames.CLIENT_API_VERSION);
 
     private final EtcdMember member;
     private final Statuses statuses;
