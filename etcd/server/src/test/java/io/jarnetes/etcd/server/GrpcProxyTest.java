@@ -239,6 +239,44 @@ class GrpcProxyTest {
         }
         requests.getFirst().onCompleted();
         assertThat(streams.getFirst().all.poll(15, TimeUnit.SECONDS)).isEqualTo("completed");
+        awaitNoWatchAtTheMember();
+    }
+
+    @Test
+    void aWatcherThatStopsReadingIsDroppedAndTheOthersGoOn() throws Exception {
+        URI proxy = proxy();
+        var slow =
+                WatchGrpc.newBlockingV2Stub(connect(proxy))
+                        .withDeadlineAfter(2, TimeUnit.MINUTES)
+                        .watch();
+        slow.write(watch("w", 0));
+        assertThat(slow.read().getCreated()).isTrue();
+        ManagedChannel behind = connect(proxy);
+        Received<WatchResponse> fast = new Received<>();
+        StreamObserver<WatchRequest> requests = WatchGrpc.newStub(behind).watch(fast);
+        requests.onNext(watch("w", 0));
+        assertThat(fast.next().getCreated()).isTrue();
+
+        // More than the proxy's limit of 16 MiB and the client's largest window of 8 MiB together.
+        int mebibytes = 32;
+        PutRequest large = put("w", "x".repeat(1 << 20));
+        for (int i = 0; i < mebibytes; i++) {
+            KVGrpc.newBlockingStub(behind).put(large);
+            assertThat(fast.next().getEventsCount()).isEqualTo(1);
+        }
+
+        assertThatThrownBy(
+                        () -> {
+                            for (int i = 0; i < mebibytes; i++) {
+                                slow.read();
+                            }
+                        })
+                .hasMessage("CANCELLED: etcdserver: the watcher reads too slowly");
+        requests.onCompleted();
+        awaitNoWatchAtTheMember();
+    }
+
+    private void awaitNoWatchAtTheMember() {
         Eventually.until(
                 "the proxy to cancel its watch at the member",
                 () -> cluster.server(0).member().stores().mvcc().watcherCounts().total() == 0);
