@@ -39,9 +39,8 @@ final class NettyTransportTest {
 
     private static ChannelFuture bind(
             EventLoopGroup loops, SocketAddress address, boolean reusePort) {
-        return NettyTransport.listener(loops, reusePort)
-                .channel(NettyTransport.serverChannel(loops))
+        return NettyTransport.listener(loops, address, reusePort)
                 .childHandler(new ChannelInboundHandlerAdapter())
-                .bind(address);
+                .bind();
     }
 }

@@ -3,6 +3,7 @@ package io.jarnetes.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.Main;
+import io.jarnetes.base.TestPorts;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +25,13 @@ import org.junit.jupiter.api.io.TempDir;
 class ObstacleTest {
 
     private static final int JAVA_8 = 52;
+
+    /** Simulates another Unix as far as Linux allows it: without native sockets and native TLS. */
+    private static final List<String> ANOTHER_UNIX =
+            List.of(
+                    "-Dos.name=Mac OS X",
+                    "-Dio.netty.transport.noNative=true",
+                    "-Dio.netty.handler.ssl.noOpenSsl=true");
 
     @TempDir Path dir;
 
@@ -55,22 +63,49 @@ class ObstacleTest {
         assertThat(dir.resolve("disk")).doesNotExist();
     }
 
-    /** Simulates another Unix as far as Linux allows it: without native sockets and native TLS. */
     @Test
     void anotherUnix() throws IOException {
-        List<String> flags =
-                List.of(
-                        "-Dos.name=Mac OS X",
-                        "-Dio.netty.transport.noNative=true",
-                        "-Dio.netty.handler.ssl.noOpenSsl=true");
-        try (Jar jar = Jar.start(dir, List.of(), flags, up("--members", "1"))) {
+        try (Jar jar = Jar.start(dir, List.of(), ANOTHER_UNIX, up("--members", "1"))) {
             jar.awaitOutput("ready in ");
-            try (Jar second = Jar.start(dir, List.of(), flags, up("--members", "1"))) {
+            try (Jar second = Jar.start(dir, List.of(), ANOTHER_UNIX, up("--members", "1"))) {
                 assertThat(refused(second)).contains("is in use");
             }
             jar.terminate();
             assertThat(jar.await(60)).isZero();
         }
+    }
+
+    @Test
+    void etcdServesOnASocketFileOnAnotherUnix() throws IOException {
+        Path socket = dir.resolve("etcd.sock");
+        String url = "unix://" + socket;
+        List<String> etcd =
+                List.of(
+                        "etcd",
+                        "--data-dir=" + dir.resolve("data"),
+                        "--listen-peer-urls=http://127.0.0.1:" + TestPorts.take(1).getFirst(),
+                        "--listen-client-urls=" + url,
+                        "--advertise-client-urls=" + url);
+        try (Jar member = Jar.start(dir, List.of(), ANOTHER_UNIX, etcd)) {
+            member.awaitOutput("serving client traffic");
+            try (Jar put =
+                    Jar.start(
+                            dir,
+                            List.of(
+                                    "etcdctl",
+                                    "--endpoints=" + url,
+                                    "--dial-timeout=30s",
+                                    "--command-timeout=30s",
+                                    "put",
+                                    "a",
+                                    "1"))) {
+                assertThat(put.await(60)).as(put.output()).isZero();
+                assertThat(put.output()).isEqualTo("OK\n");
+            }
+            member.terminate();
+            member.await(60);
+        }
+        assertThat(socket).doesNotExist();
     }
 
     @Test

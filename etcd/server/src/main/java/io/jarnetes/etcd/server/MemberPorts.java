@@ -91,7 +91,7 @@ final class MemberPorts implements AutoCloseable {
         }
         for (URI url : config.urls().listenClient()) {
             boolean secure = Sockets.isSecure(url);
-            port.listen(Sockets.clientAddress(url), secure ? tls.clients() : null);
+            port.listen(Sockets.clientAddress(runtime.loops(), url), secure ? tls.clients() : null);
             log.info(
                     secure
                             ? "serving client traffic securely"
@@ -106,7 +106,7 @@ final class MemberPorts implements AutoCloseable {
         closeLater(
                 new HttpListener(
                         runtime.loops(),
-                        Sockets.clientAddress(url),
+                        Sockets.clientAddress(runtime.loops(), url),
                         contexts,
                         http,
                         config.options().reusePort(),

@@ -78,10 +78,8 @@ public final class HttpServer implements AutoCloseable {
      */
     public void listen(InetSocketAddress address) throws IOException {
         ServerBootstrap bootstrap =
-                NettyTransport.listener(loops.group(), options.sharedPort())
-                        .channel(NettyTransport.serverChannel(loops.group()))
+                NettyTransport.listener(loops.group(), address, options.sharedPort())
                         .option(ChannelOption.SO_BACKLOG, BACKLOG)
-                        .option(ChannelOption.SO_REUSEADDR, true)
                         .childOption(ChannelOption.TCP_NODELAY, true)
                         .childOption(ChannelOption.SO_KEEPALIVE, true)
                         .childOption(
@@ -94,7 +92,7 @@ public final class HttpServer implements AutoCloseable {
                                         accept(channel);
                                     }
                                 });
-        var bound = bootstrap.bind(address).awaitUninterruptibly();
+        var bound = bootstrap.bind().awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw new IOException(bound.cause().getMessage(), bound.cause());
         }

@@ -4,7 +4,6 @@ import io.grpc.ServerServiceDefinition;
 import io.jarnetes.base.NettyTransport;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.tls.Tls;
-import io.jarnetes.etcd.server.net.Sockets;
 import io.jarnetes.etcd.server.tls.Rejections;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -77,8 +76,7 @@ public final class GrpcServer {
             throw new IOException("the server is closed");
         }
         ServerBootstrap bootstrap =
-                NettyTransport.listener(loops, reusePort)
-                        .channel(Sockets.serverChannel(loops, address))
+                NettyTransport.listener(loops, address, reusePort)
                         .childHandler(
                                 new ChannelInitializer<Channel>() {
                                     @Override
@@ -89,7 +87,7 @@ public final class GrpcServer {
         if (address instanceof InetSocketAddress) {
             bootstrap.childOption(ChannelOption.SO_KEEPALIVE, true);
         }
-        ChannelFuture bound = bootstrap.bind(address).awaitUninterruptibly();
+        ChannelFuture bound = bootstrap.bind().awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw new IOException(bound.cause().getMessage(), bound.cause());
         }

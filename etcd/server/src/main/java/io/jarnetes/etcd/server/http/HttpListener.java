@@ -3,11 +3,9 @@ package io.jarnetes.etcd.server.http;
 import io.jarnetes.base.NettyTransport;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.tls.Tls;
-import io.jarnetes.etcd.server.net.Sockets;
 import io.jarnetes.etcd.server.tls.Rejections;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
@@ -39,9 +37,7 @@ public final class HttpListener implements AutoCloseable {
             Log log)
             throws IOException {
         var bound =
-                NettyTransport.listener(loops, reusePort)
-                        .channel(Sockets.serverChannel(loops, address))
-                        .option(ChannelOption.SO_REUSEADDR, true)
+                NettyTransport.listener(loops, address, reusePort)
                         .childHandler(
                                 new ChannelInitializer<Channel>() {
                                     @Override
@@ -50,7 +46,7 @@ public final class HttpListener implements AutoCloseable {
                                         accept(channel, tls, api, log);
                                     }
                                 })
-                        .bind(address)
+                        .bind()
                         .awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw new IOException(

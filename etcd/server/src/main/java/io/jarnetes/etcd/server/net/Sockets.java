@@ -2,9 +2,6 @@ package io.jarnetes.etcd.server.net;
 
 import io.jarnetes.base.NettyTransport;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.ServerChannel;
-import io.netty.channel.epoll.EpollServerDomainSocketChannel;
-import io.netty.channel.unix.DomainSocketAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -17,15 +14,6 @@ import java.util.List;
 /** Turns listen URLs into TCP addresses or Unix domain sockets. */
 public final class Sockets {
     private Sockets() {}
-
-    /** The kind of listening socket that fits the loops and the address. */
-    public static Class<? extends ServerChannel> serverChannel(
-            EventLoopGroup loops, SocketAddress address) {
-        if (address instanceof DomainSocketAddress) {
-            return EpollServerDomainSocketChannel.class;
-        }
-        return NettyTransport.serverChannel(loops);
-    }
 
     /** Whether a URL names a socket in the file system. */
     public static boolean isUnix(URI url) {
@@ -43,7 +31,7 @@ public final class Sockets {
      *
      * @throws IOException if the file can't be replaced
      */
-    public static SocketAddress clientAddress(URI url) throws IOException {
+    public static SocketAddress clientAddress(EventLoopGroup loops, URI url) throws IOException {
         if (!isUnix(url)) {
             return address(url);
         }
@@ -51,7 +39,7 @@ public final class Sockets {
         if (Files.exists(path) && Files.readAttributes(path, BasicFileAttributes.class).isOther()) {
             Files.delete(path);
         }
-        return new DomainSocketAddress(path.toString());
+        return NettyTransport.unixAddress(loops, path);
     }
 
     /**

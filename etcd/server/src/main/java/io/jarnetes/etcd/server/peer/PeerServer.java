@@ -70,9 +70,7 @@ public final class PeerServer implements AutoCloseable {
             throws IOException {
         PeerLoops loops = transport.context().loops();
         var bound =
-                NettyTransport.listener(loops.group(), reusePort)
-                        .channel(NettyTransport.serverChannel(loops.group()))
-                        .option(ChannelOption.SO_REUSEADDR, true)
+                NettyTransport.listener(loops.group(), address, reusePort)
                         .childOption(ChannelOption.TCP_NODELAY, true)
                         .childHandler(
                                 new ChannelInitializer<Channel>() {
@@ -81,7 +79,7 @@ public final class PeerServer implements AutoCloseable {
                                         accept(channel, tls, hosts);
                                     }
                                 })
-                        .bind(address)
+                        .bind()
                         .awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw new IOException("listen tcp " + address + ": " + bound.cause(), bound.cause());
