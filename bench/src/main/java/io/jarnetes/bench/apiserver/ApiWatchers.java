@@ -1,74 +1,95 @@
 package io.jarnetes.bench.apiserver;
 
 import io.jarnetes.bench.measure.Histogram;
-import io.netty.buffer.ByteBuf;
-import io.netty.util.ByteProcessor;
+import io.jarnetes.bench.measure.Progress;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Many watches of one resource on a few connections, in protobuf as Go's clients ask for it. Every
- * change contains the time at which it was sent, so that a watcher can tell how long it took to
- * arrive.
- */
+/** Many watches of one resource on a few connections, in protobuf as Go's clients ask for it. */
 final class ApiWatchers implements AutoCloseable {
-    /** Stands before the time at which a change was sent, which has {@link #DIGITS} digits. */
-    static final String MARK = "sent-at-";
-
-    static final int DIGITS = 19;
-
-    private static final byte[] MARK_BYTES = MARK.getBytes(StandardCharsets.US_ASCII);
     private static final int CONNECTIONS = 10;
-    private static final long WAIT_SECONDS = 60;
+    private static final long WAIT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final List<ApiConnection> connections = new ArrayList<>();
     private final List<Histogram> latencies = new ArrayList<>();
-    private final AtomicLong delivered = new AtomicLong();
+    private final List<ApiWatcher> watchers = new ArrayList<>();
     private final String name;
-    private final CountDownLatch finished;
+    private final String path;
+    private final int existing;
+    private final int changes;
+    private int refusals;
 
-    private ApiWatchers(String name, int number) {
+    private ApiWatchers(String name, String path, int existing, int changes) {
         this.name = name;
-        this.finished = new CountDownLatch(number);
+        this.path = path;
+        this.existing = existing;
+        this.changes = changes;
     }
 
     /**
-     * Starts the watches; existing objects aren't counted.
+     * Starts the watches, and waits until each has the existing objects, which aren't counted.
      *
      * @param path of the collection
-     * @param there how many objects it has, which each watcher receives first
+     * @param existing how many objects it has
      * @param changes how many changes will follow
      */
-    static ApiWatchers start(ApiProcess server, String path, int number, int there, int changes)
+    static ApiWatchers start(ApiProcess server, String path, int number, int existing, int changes)
             throws IOException, InterruptedException {
-        ApiWatchers all = new ApiWatchers(server.name(), number);
+        ApiWatchers all = new ApiWatchers(server.name(), path, existing, changes);
         for (int i = 0; i < CONNECTIONS; i++) {
             all.connections.add(server.connect());
             // All watchers of a connection run on its event loop, so they can share a histogram.
             all.latencies.add(new Histogram());
         }
-        CountDownLatch begun = new CountDownLatch(number);
         for (int i = 0; i < number; i++) {
-            Watcher watcher =
-                    all.new Watcher(all.latencies.get(i % CONNECTIONS), there, changes, begun);
-            all.connections
-                    .get(i % CONNECTIONS)
-                    .send(
-                            "GET",
-                            path + "?watch=true",
-                            "application/vnd.kubernetes.protobuf;stream=watch",
-                            null,
-                            watcher);
+            all.watchers.add(all.open(i));
         }
-        if (!begun.await(WAIT_SECONDS, TimeUnit.SECONDS)) {
-            throw new IllegalStateException("watches didn't begin");
+        long deadline = System.nanoTime() + WAIT_NANOS;
+        while (all.reopenRefused(deadline)) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IllegalStateException(all.name + " keeps refusing watches");
+            }
         }
         return all;
+    }
+
+    private ApiWatcher open(int index) {
+        ApiWatcher watcher = new ApiWatcher(latencies.get(index % CONNECTIONS), existing, changes);
+        connections
+                .get(index % CONNECTIONS)
+                .send(
+                        "GET",
+                        path + "?watch=true",
+                        "application/vnd.kubernetes.protobuf;stream=watch",
+                        null,
+                        watcher);
+        return watcher;
+    }
+
+    /** Asks again for refused watches, as an informer would. Returns whether there were any. */
+    private boolean reopenRefused(long deadline) throws InterruptedException {
+        int before = refusals;
+        for (int i = 0; i < watchers.size(); i++) {
+            ApiWatcher watcher = watchers.get(i);
+            if (!watcher.awaitBeginning(deadline - System.nanoTime())) {
+                throw new IllegalStateException(
+                        "a watch of " + name + " is open but misses existing objects");
+            }
+            if (watcher.refused()) {
+                if (refusals++ == 0) {
+                    Progress.say(name + " refused a watch with " + watcher.refusal());
+                }
+                watchers.set(i, open(i));
+            }
+        }
+        return refusals > before;
+    }
+
+    /** How often a watch had to be opened again before it began. */
+    int refusals() {
+        return refusals;
     }
 
     /**
@@ -78,11 +99,16 @@ final class ApiWatchers implements AutoCloseable {
      * @return how many events all watchers together have received
      */
     long await() throws InterruptedException {
-        if (!finished.await(WAIT_SECONDS, TimeUnit.SECONDS)) {
-            throw new IllegalStateException(
-                    finished.getCount() + " watches of " + name + " are open but miss changes");
+        long deadline = System.nanoTime() + WAIT_NANOS;
+        long delivered = 0;
+        for (ApiWatcher watcher : watchers) {
+            if (!watcher.awaitChanges(deadline - System.nanoTime())) {
+                throw new IllegalStateException(
+                        "a watch of " + name + " is open but misses changes");
+            }
+            delivered += watcher.delivered();
         }
-        return delivered.get();
+        return delivered;
     }
 
     /** How long changes took to arrive. */
@@ -93,71 +119,5 @@ final class ApiWatchers implements AutoCloseable {
     @Override
     public void close() {
         connections.forEach(ApiConnection::close);
-    }
-
-    private final class Watcher implements ApiConnection.Answer, ByteProcessor {
-        private final CountDownLatch begun;
-        private final Histogram histogram;
-        private int before;
-        private int left;
-        private int matched;
-        private int digits;
-        private long time;
-        private long now;
-
-        Watcher(Histogram histogram, int before, int changes, CountDownLatch begun) {
-            this.histogram = histogram;
-            this.before = before;
-            this.left = changes;
-            this.begun = begun;
-        }
-
-        @Override
-        public void data(ByteBuf part) {
-            now = System.nanoTime();
-            part.forEachByte(this);
-        }
-
-        /** An event may begin and end anywhere in the data that arrives. */
-        @Override
-        public boolean process(byte each) {
-            if (matched < MARK_BYTES.length) {
-                boolean next = each == MARK_BYTES[matched];
-                // The mark's first character occurs only once in the mark, so a mismatch needs no
-                // other restart position.
-                matched = next ? matched + 1 : each == MARK_BYTES[0] ? 1 : 0;
-                return true;
-            }
-            time = time * 10 + each - '0';
-            if (++digits == DIGITS) {
-                event(time);
-                matched = 0;
-                digits = 0;
-                time = 0;
-            }
-            return true;
-        }
-
-        private void event(long sentAt) {
-            if (before > 0) {
-                before--;
-                if (before == 0) {
-                    begun.countDown();
-                }
-            } else {
-                histogram.add(now - sentAt);
-                delivered.incrementAndGet();
-                if (--left == 0) {
-                    finished.countDown();
-                }
-            }
-        }
-
-        @Override
-        public void end(int status) {
-            if (left > 0) {
-                finished.countDown();
-            }
-        }
     }
 }

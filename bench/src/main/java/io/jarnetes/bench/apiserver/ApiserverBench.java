@@ -12,6 +12,7 @@ import static io.jarnetes.bench.apiserver.ApiObjects.pods;
 import io.jarnetes.bench.measure.Figures;
 import io.jarnetes.bench.measure.Histogram;
 import io.jarnetes.bench.measure.Make;
+import io.jarnetes.bench.measure.Progress;
 import io.jarnetes.bench.measure.Sample;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
@@ -94,6 +95,7 @@ public final class ApiserverBench {
             }
             fill(sides);
             for (String part : parts) {
+                Progress.say("measuring " + part);
                 switch (part) {
                     case "requests" -> requests(sides);
                     case "lists" -> lists(sides);
@@ -247,6 +249,10 @@ public final class ApiserverBench {
         try (ApiWatchers watchers =
                         ApiWatchers.start(side.server, path, WATCHERS, WATCHED, CHANGES);
                 ApiConnection writer = side.server.connect()) {
+            if (side.our && watchers.refusals() > 0) {
+                throw new IllegalStateException(
+                        "our server refused " + watchers.refusals() + " watches");
+            }
             double cpu = side.server.cpuMicros();
             long began = System.nanoTime();
             for (int i = 0; i < CHANGES; i++) {
@@ -286,9 +292,9 @@ public final class ApiserverBench {
                 "{\"metadata\":{\"name\":\"watched-"
                         + number
                         + "\"},\"data\":{\"time\":\""
-                        + ApiWatchers.MARK
+                        + ApiWatcher.MARK
                         + String.format(
-                                Locale.ROOT, "%0" + ApiWatchers.DIGITS + "d", System.nanoTime())
+                                Locale.ROOT, "%0" + ApiWatcher.DIGITS + "d", System.nanoTime())
                         + "\"}}");
     }
 }
