@@ -76,25 +76,35 @@ final class Codec {
         return target.array();
     }
 
-    static Entry entry(ByteBuffer source) {
+    /**
+     * Decodes an entry.
+     *
+     * @param snapshotIndex normal entries up to this index come without their data. They are most
+     *     of a log, and nobody needs them.
+     */
+    static Entry entry(ByteBuffer source, long snapshotIndex) {
         long type = 0;
         long term = 0;
         long index = 0;
-        byte[] data = Entry.NO_DATA;
+        ByteBuffer data = null;
         while (source.hasRemaining()) {
             int tag = (int) Proto.varint(source);
             switch (tag) {
                 case 1 << 3 -> type = Proto.varint(source);
                 case 2 << 3 -> term = Proto.varint(source);
                 case 3 << 3 -> index = Proto.varint(source);
-                case 4 << 3 | Proto.BYTES -> data = Proto.copy(Proto.bytes(source));
+                case 4 << 3 | Proto.BYTES -> data = Proto.bytes(source);
                 default -> Proto.skip(source, tag & 7);
             }
         }
         if (type < 0 || type > 2) {
             throw new Proto.MalformedException("unknown raft entry type " + type);
         }
-        return new Entry(EntryType.of((int) type), term, index, data);
+        EntryType known = EntryType.of((int) type);
+        if (data == null || (known == EntryType.NORMAL && index <= snapshotIndex)) {
+            return new Entry(known, term, index, Entry.NO_DATA);
+        }
+        return new Entry(known, term, index, Proto.copy(data));
     }
 
     static HardState hardState(ByteBuffer source) {

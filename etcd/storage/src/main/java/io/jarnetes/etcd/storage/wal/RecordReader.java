@@ -46,12 +46,18 @@ final class RecordReader {
     RecordReader(DiskFile file, boolean last, Crc32cChain crc) {
         this.file = file;
         this.size = file.size();
-        this.window =
-                ByteBuffer.allocate((int) Math.min(size, WINDOW_BYTES))
-                        .order(ByteOrder.LITTLE_ENDIAN)
-                        .limit(0);
+        this.window = newWindow(size).limit(0);
         this.last = last;
         this.crc = crc;
+    }
+
+    /**
+     * Java fills a buffer on the heap by way of a direct one, which would copy a long log twice.
+     */
+    private static ByteBuffer newWindow(long fileBytes) {
+        return fileBytes > WINDOW_BYTES
+                ? ByteBuffer.allocateDirect(WINDOW_BYTES)
+                : ByteBuffer.allocate((int) fileBytes);
     }
 
     /** Continues at an offset where a frame begins. */
@@ -250,7 +256,7 @@ final class RecordReader {
     private ByteBuffer read(long at, int count) {
         if (at < windowAt || at + count > windowAt + window.limit()) {
             if (count > window.capacity()) {
-                window = ByteBuffer.allocate(count).order(ByteOrder.LITTLE_ENDIAN);
+                window = ByteBuffer.allocate(count);
             }
             windowAt = at;
             window.clear();

@@ -77,7 +77,7 @@ final class WalReader {
                 }
                 metadata = data;
             }
-            case Frame.ENTRY -> entry(Codec.entry(record.data()));
+            case Frame.ENTRY -> entry(Codec.entry(record.data(), from.index()));
             case Frame.STATE -> state(Codec.hardState(record.data()));
             case Frame.SNAPSHOT -> snapshot(Codec.snapshot(record.data()));
             case Frame.CRC -> {}
