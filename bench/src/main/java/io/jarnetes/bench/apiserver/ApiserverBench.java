@@ -41,7 +41,7 @@ public final class ApiserverBench {
      */
     private static final int CREATIONS = OBJECTS / 5;
 
-    private static final int READS = OBJECTS / 2;
+    private static final int READS = OBJECTS;
     private static final int LISTS = 5;
     private static final int WATCHERS = 1_000;
     private static final int WATCHED = 50;
