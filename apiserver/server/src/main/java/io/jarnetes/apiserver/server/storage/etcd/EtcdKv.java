@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
  * revision.
  */
 public interface EtcdKv {
-    /** How many keys are read at once from a range that may be long. */
-    long PAGE_KEYS = 5_000;
 
     /**
      * A key at a revision.
@@ -94,14 +92,16 @@ public interface EtcdKv {
     default long scan(String from, String end, long revision, Consumer<Kv> sink) {
         String next = from;
         long at = revision;
+        long keys = PageSizes.FIRST_KEYS;
         while (true) {
-            Page page = range(next, end, PAGE_KEYS, at);
+            Page page = range(next, end, keys, at);
             at = at == 0 ? page.revision() : at;
             page.kvs().forEach(sink);
             if (!page.more()) {
                 return at;
             }
             next = page.kvs().getLast().key() + '\0';
+            keys = PageSizes.keysAfter(page.kvs());
         }
     }
 

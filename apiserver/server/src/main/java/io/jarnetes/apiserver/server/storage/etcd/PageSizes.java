@@ -1,0 +1,28 @@
+package io.jarnetes.apiserver.server.storage.etcd;
+
+import java.util.List;
+
+/**
+ * How many keys a scan asks for at a time. etcd limits a range only by its number of keys, but an
+ * object can have a hundred bytes or a million. A huge page is held in memory several times and
+ * delays the other calls on its connection, while for each small page etcd counts all remaining
+ * keys again.
+ */
+final class PageSizes {
+    /** Enough for each resource of a new cluster. */
+    static final long FIRST_KEYS = 100;
+
+    private static final long MAX_KEYS = 5_000;
+    private static final long TARGET_BYTES = 4 << 20;
+
+    private PageSizes() {}
+
+    /** The size of the page after this one, assuming that its objects are about as large. */
+    static long keysAfter(List<EtcdKv.Kv> page) {
+        long bytes = 0;
+        for (EtcdKv.Kv kv : page) {
+            bytes += kv.key().length() + kv.value().length;
+        }
+        return Math.clamp(TARGET_BYTES * page.size() / bytes, 1, MAX_KEYS);
+    }
+}
