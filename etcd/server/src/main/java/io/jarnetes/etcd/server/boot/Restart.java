@@ -50,7 +50,8 @@ final class Restart {
      * @throws BootException if the files don't match
      */
     BootState boot(Snapshotter snapshotter) {
-        List<WalSnapshot> recorded = Wal.validSnapshots(disk, config.walPath());
+        WalSnapshot expected = position(snapshotter.load().orElse(Snapshot.EMPTY));
+        List<WalSnapshot> recorded = Wal.validSnapshots(disk, config.walPath(), expected);
         Optional<Snapshot> file = snapshotter.loadNewestAvailable(recorded);
         Backend backend = backend(snapshotter, recorded);
         opened.add(backend::close);

@@ -139,10 +139,28 @@ public final class Wal implements AutoCloseable {
      * may only start from these.
      */
     public static List<WalSnapshot> validSnapshots(Disk disk, Path directory) {
+        return validSnapshotsFrom(disk, directory, 0);
+    }
+
+    /**
+     * The same, but if the expected snapshot is valid, older ones may be missing: the segments
+     * before it aren't read. A member never needs them, and they can have hundreds of megabytes.
+     */
+    public static List<WalSnapshot> validSnapshots(
+            Disk disk, Path directory, WalSnapshot expected) {
+        List<WalSnapshot> recent = validSnapshotsFrom(disk, directory, expected.index());
+        boolean valid =
+                recent.stream()
+                        .anyMatch(
+                                s -> s.index() == expected.index() && s.term() == expected.term());
+        return valid || expected.index() == 0 ? recent : validSnapshots(disk, directory);
+    }
+
+    private static List<WalSnapshot> validSnapshotsFrom(Disk disk, Path directory, long index) {
         List<SegmentName> names = SegmentName.list(disk, directory);
-        // Old segments are deleted from the front: begin at the first remaining one. Entries don't
-        // matter here, so none is kept.
-        long first = names.isEmpty() ? 0 : names.getFirst().index();
+        // Old segments are deleted from the front, so the one with this index may be gone. Entries
+        // don't matter here, so none is kept.
+        long first = names.isEmpty() ? 0 : Math.max(index, names.getFirst().index());
         List<WalSnapshot> all = new ArrayList<>();
         WalReader reader =
                 reading(disk, directory, first, new WalSnapshot(Long.MAX_VALUE, 0, null));

@@ -119,7 +119,9 @@ class WalSimulationTest {
     }
 
     private static WalModel recover(SimulatedDisk disk, WalModel acknowledged, WalModel tried) {
-        assertThat(Wal.validSnapshots(disk, DIRECTORY)).contains(acknowledged.snapshot);
+        List<WalSnapshot> valid = Wal.validSnapshots(disk, DIRECTORY);
+        assertThat(valid).contains(acknowledged.snapshot);
+        assertThat(Wal.validSnapshots(disk, DIRECTORY, tried.snapshot)).endsWith(valid.getLast());
         Wal.Opened opened = Wal.open(disk, DIRECTORY, acknowledged.snapshot, SMALL);
         WalContents contents = opened.contents();
         opened.wal().close();

@@ -3,10 +3,12 @@ package io.jarnetes.etcd.storage.wal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.etcd.raft.message.ConfState;
 import io.jarnetes.etcd.raft.message.Entry;
 import io.jarnetes.etcd.raft.message.EntryType;
 import io.jarnetes.etcd.raft.message.HardState;
 import io.jarnetes.etcd.storage.bbolt.Seeds;
+import io.jarnetes.etcd.storage.disk.CorruptFileException;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.disk.FileLockedException;
 import io.jarnetes.etcd.storage.disk.MissingFileException;
@@ -47,6 +49,7 @@ class WalTest {
             if (random.nextInt(20) == 0) {
                 wal.close();
                 assertThat(Wal.validSnapshots(disk, path)).contains(model.snapshot);
+                assertThat(Wal.validSnapshots(disk, path, model.snapshot)).contains(model.snapshot);
                 model.check(Wal.read(disk, path, model.snapshot));
                 Wal.Opened opened = Wal.open(disk, path, model.snapshot, SMALL);
                 model.check(opened.contents());
@@ -56,6 +59,47 @@ class WalTest {
         }
         wal.close();
         model.check(Wal.read(disk, path, model.snapshot));
+    }
+
+    /** A log of several segments whose last one records this snapshot. */
+    private Path logUpTo(WalSnapshot snapshot) {
+        Path path = directory.resolve("long");
+        try (Wal wal = Wal.create(disk, path, WalModel.METADATA, SMALL)) {
+            for (long index = 1; index <= snapshot.index(); index++) {
+                Entry entry = new Entry(EntryType.NORMAL, 1, index, new byte[3_000]);
+                wal.save(new HardState(1, 0, index), List.of(entry));
+            }
+            wal.saveSnapshot(snapshot);
+        }
+        return path;
+    }
+
+    private static WalSnapshot snapshot(long index, long term) {
+        return new WalSnapshot(
+                index, term, new ConfState(List.of(1L), List.of(), List.of(), List.of(), false));
+    }
+
+    @Test
+    void segmentsBeforeTheExpectedSnapshotAreNotRead() throws Exception {
+        WalSnapshot newest = snapshot(10, 1);
+        Path path = logUpTo(newest);
+        Files.writeString(path.resolve(new SegmentName(0, 0).fileName()), "damaged");
+
+        assertThat(Wal.validSnapshots(disk, path, newest)).containsExactly(newest);
+        assertThatThrownBy(() -> Wal.validSnapshots(disk, path))
+                .isInstanceOf(CorruptFileException.class);
+    }
+
+    /** A crash can leave a snapshot's file without its record. */
+    @Test
+    void allSegmentsAreReadIfTheExpectedSnapshotIsNotRecorded() {
+        WalSnapshot newest = snapshot(10, 1);
+        Path path = logUpTo(newest);
+
+        for (WalSnapshot orphan : List.of(snapshot(11, 1), snapshot(10, 2))) {
+            assertThat(Wal.validSnapshots(disk, path, orphan))
+                    .containsExactly(WalSnapshot.BEGINNING, newest);
+        }
     }
 
     @Test
