@@ -8,8 +8,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads the response to one watch: first the existing objects, then the changes. Each contains the
- * time at which it was sent, so its latency is known without decoding it.
+ * Reads the response to one watch: first the existing objects, then the changes. Each change
+ * contains the time at which it was sent. The watcher finds that time in the raw bytes.
  */
 final class ApiWatcher implements ApiConnection.Answer, ByteProcessor {
     /** Stands before the time at which a change was sent, which has {@link #DIGITS} digits. */
@@ -27,7 +27,7 @@ final class ApiWatcher implements ApiConnection.Answer, ByteProcessor {
     private final Histogram latencies;
     private final int changes;
 
-    // Written on the connection's event loop; the latches publish them.
+    // Written on the connection's event loop; other threads read them only after waiting.
     private int existing;
     private int delivered;
     private int status;

@@ -79,8 +79,8 @@ final class Codec {
     /**
      * Decodes an entry.
      *
-     * @param snapshotIndex normal entries up to this index come without their data. They are most
-     *     of a log, and nobody needs them.
+     * @param snapshotIndex the data of normal entries up to this index isn't copied, because the
+     *     snapshot replaces them
      */
     static Entry entry(ByteBuffer source, long snapshotIndex) {
         long type = 0;

@@ -51,9 +51,7 @@ final class RecordReader {
         this.crc = crc;
     }
 
-    /**
-     * Java fills a buffer on the heap by way of a direct one, which would copy a long log twice.
-     */
+    /** A long file gets a direct buffer, because reading into the heap costs an extra copy. */
     private static ByteBuffer newWindow(long fileBytes) {
         return fileBytes > WINDOW_BYTES
                 ? ByteBuffer.allocateDirect(WINDOW_BYTES)

@@ -4,12 +4,11 @@ import java.util.List;
 
 /**
  * How many keys a scan asks for at a time. etcd limits a range only by its number of keys, but an
- * object can have a hundred bytes or a million. A huge page is held in memory several times and
- * delays the other calls on its connection, while for each small page etcd counts all remaining
- * keys again.
+ * object can have a hundred bytes or a million. Large pages need much memory and delay other calls
+ * on the connection. Small pages are slow, because etcd counts all remaining keys for each page.
  */
 final class PageSizes {
-    /** Enough for each resource of a new cluster. */
+    /** The first page is short, because the size of the objects isn't known yet. */
     static final long FIRST_KEYS = 100;
 
     private static final long MAX_KEYS = 5_000;
