@@ -50,7 +50,7 @@ final class Restart {
      * @throws BootException if the files don't match
      */
     BootState boot(Snapshotter snapshotter) {
-        WalSnapshot expected = position(snapshotter.load().orElse(Snapshot.EMPTY));
+        WalSnapshot expected = WalSnapshot.of(snapshotter.load().orElse(Snapshot.EMPTY));
         List<WalSnapshot> recorded = Wal.validSnapshots(disk, config.walPath(), expected);
         Optional<Snapshot> file = snapshotter.loadNewestAvailable(recorded);
         Backend backend = backend(snapshotter, recorded);
@@ -62,7 +62,7 @@ final class Restart {
                 file.filter(f -> f.metadata().index() >= record.metadata().index()).orElse(record);
         requireBackend(backend, snapshot);
         Wal.Opened reopened =
-                Wal.open(disk, config.walPath(), position(snapshot), opener.walOptions());
+                Wal.open(disk, config.walPath(), WalSnapshot.of(snapshot), opener.walOptions());
         opened.add(reopened.wal()::close);
         WalContents contents = reopened.contents();
         if (contents.repaired() != null) {
@@ -125,13 +125,6 @@ final class Restart {
         own.close();
         opener.takeReceived(snapshotter, index);
         return opener.backend();
-    }
-
-    private static WalSnapshot position(Snapshot snapshot) {
-        SnapshotMetadata m = snapshot.metadata();
-        return snapshot.isEmpty()
-                ? WalSnapshot.BEGINNING
-                : new WalSnapshot(m.index(), m.term(), m.confState());
     }
 
     /**

@@ -75,12 +75,10 @@ record Boot(RawNode node, MemoryStorage storage, WalLog log, MemoryFile database
 
     private static Wal open(
             Disk disk, Snapshotter snapshotter, MemoryStorage storage, Tally tally) {
+        WalSnapshot expected = WalSnapshot.of(snapshotter.load().orElse(Snapshot.EMPTY));
         Optional<Snapshot> snapshot =
-                snapshotter.loadNewestAvailable(Wal.validSnapshots(disk, WAL));
-        WalSnapshot begin =
-                snapshot.map(Snapshot::metadata)
-                        .map(at -> new WalSnapshot(at.index(), at.term(), at.confState()))
-                        .orElse(WalSnapshot.BEGINNING);
+                snapshotter.loadNewestAvailable(Wal.validSnapshots(disk, WAL, expected));
+        WalSnapshot begin = WalSnapshot.of(snapshot.orElse(Snapshot.EMPTY));
         Wal.Opened opened = Wal.open(disk, WAL, begin, OPTIONS);
         if (opened.contents().repaired() != null) {
             tally.count(Happening.TAIL_TORN);

@@ -71,8 +71,8 @@ public final class Snapshotter {
         return newest(snapshot ->
                 walSnapshots.stream()
                         .anyMatch(known ->
-                                known.index() == snapshot.metadata().index()
-                                        && known.term() == snapshot.metadata().term()));
+                                known.isAt(
+                                        snapshot.metadata().index(), snapshot.metadata().term())));
     }
 
     private Optional<Snapshot> newest(Predicate<Snapshot> wanted) {

@@ -143,16 +143,14 @@ public final class Wal implements AutoCloseable {
     }
 
     /**
-     * The same, but if the expected snapshot is valid, older ones may be missing: the segments
-     * before it aren't read. A member never needs them, and they can have hundreds of megabytes.
+     * Like {@link #validSnapshots(Disk, Path)}, but skips the segments before the expected
+     * snapshot, which can have hundreds of megabytes. If that snapshot has no valid record, all
+     * segments are read.
      */
     public static List<WalSnapshot> validSnapshots(
             Disk disk, Path directory, WalSnapshot expected) {
         List<WalSnapshot> recent = validSnapshotsFrom(disk, directory, expected.index());
-        boolean valid =
-                recent.stream()
-                        .anyMatch(
-                                s -> s.index() == expected.index() && s.term() == expected.term());
+        boolean valid = recent.stream().anyMatch(s -> s.isAt(expected.index(), expected.term()));
         return valid || expected.index() == 0 ? recent : validSnapshots(disk, directory);
     }
 

@@ -1,6 +1,8 @@
 package io.jarnetes.etcd.storage.wal;
 
 import io.jarnetes.etcd.raft.message.ConfState;
+import io.jarnetes.etcd.raft.message.Snapshot;
+import io.jarnetes.etcd.raft.message.SnapshotMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,4 +15,15 @@ import org.jspecify.annotations.Nullable;
 public record WalSnapshot(long index, long term, @Nullable ConfState confState) {
     /** The beginning of the log. */
     public static final WalSnapshot BEGINNING = new WalSnapshot(0, 0, null);
+
+    /** The record of a snapshot; {@link #BEGINNING} for the empty one. */
+    public static WalSnapshot of(Snapshot snapshot) {
+        SnapshotMetadata m = snapshot.metadata();
+        return snapshot.isEmpty() ? BEGINNING : new WalSnapshot(m.index(), m.term(), m.confState());
+    }
+
+    /** Whether this is the record of the snapshot with that index and term. */
+    public boolean isAt(long index, long term) {
+        return this.index == index && this.term == term;
+    }
 }

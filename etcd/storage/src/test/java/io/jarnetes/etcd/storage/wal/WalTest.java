@@ -75,8 +75,7 @@ class WalTest {
     }
 
     private static WalSnapshot snapshot(long index, long term) {
-        return new WalSnapshot(
-                index, term, new ConfState(List.of(1L), List.of(), List.of(), List.of(), false));
+        return new WalSnapshot(index, term, ConfState.ofVoters(List.of(1L)));
     }
 
     @Test
