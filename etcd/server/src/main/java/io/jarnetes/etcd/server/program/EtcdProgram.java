@@ -40,7 +40,8 @@ public final class EtcdProgram implements Program {
     }
 
     /**
-     * A program that shares its threads with others in the same process.
+     * A program that shares its threads with others in the same process. Once {@link #run} has
+     * returned, the member uses neither these threads nor its files.
      *
      * @param shared threads of the process, which outlive the program
      */
@@ -179,16 +180,6 @@ public final class EtcdProgram implements Program {
         // would remember the first failure for ten seconds. It reads this property only once, at
         // the first look-up.
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
-        if (shared != null) {
-            return serve(start, shared, invocation);
-        }
-        try (EtcdRuntime own = EtcdRuntime.create(LOOP_THREADS)) {
-            return serve(start, own, invocation);
-        }
-    }
-
-    private static int serve(Start start, EtcdRuntime runtime, Invocation invocation)
-            throws InterruptedException {
         EtcdConfig config = start.config();
         Log log = start.log();
         log.info(
@@ -201,15 +192,39 @@ public final class EtcdProgram implements Program {
                 config.name(),
                 "data-dir",
                 config.dataDir());
-        CompletableFuture<Void> stop = invocation.stop();
+        EtcdRuntime runtime = shared == null ? EtcdRuntime.create(LOOP_THREADS) : shared;
         CompletableFuture<EtcdServer> starting = starting(start, runtime, invocation);
+        try {
+            return serve(starting, invocation, log);
+        } finally {
+            end(starting, runtime);
+        }
+    }
+
+    /**
+     * Closes the member as soon as its start is over. The runtime has to last until then, because a
+     * start can't be interrupted and goes on to open ports.
+     */
+    private void end(CompletableFuture<EtcdServer> starting, EtcdRuntime runtime) {
+        CompletableFuture<Void> closed =
+                starting.thenAccept(EtcdServer::close).exceptionally(failedStart -> null);
+        if (shared != null) {
+            closed.join();
+        } else {
+            // The process needn't wait for a long start: the files written so far are as after a
+            // crash, which the next start can handle.
+            closed.thenRun(runtime::close);
+        }
+    }
+
+    private static int serve(CompletableFuture<EtcdServer> starting, Invocation invocation, Log log)
+            throws InterruptedException {
+        CompletableFuture<Void> stop = invocation.stop();
         // A start may take long, waiting for other members, for host names or for a large database.
         CompletableFuture.anyOf(stop, starting).exceptionally(failure -> null).join();
         // Ending the program also ends a wait for other members, which isn't a failure.
         if (!starting.isDone() || (stop.isDone() && starting.isCompletedExceptionally())) {
             log.info("received signal; shutting down");
-            // The files written so far are as after a crash, which the next start can handle.
-            starting.thenAccept(EtcdServer::close);
             return 0;
         }
         try (EtcdServer server = starting.get()) {

@@ -75,6 +75,21 @@ class StopTest {
                 assertThat(asked.isClosed()).isFalse();
             }
         }
+        // The start goes on once the peer is gone, and still has event loops for its ports.
+        Eventually.until("the start to end", () -> err.toString().contains("closed etcd server"));
+        assertThat(err.toString()).contains("serving peer traffic");
+    }
+
+    /** The owner of shared threads ends them next, and may delete the data directory. */
+    @Test
+    void aStopDuringTheStartLeavesNothingOnSharedThreads() throws Exception {
+        CompletableFuture<Void> stop = CompletableFuture.completedFuture(null);
+        try (EtcdRuntime shared = EtcdRuntime.create(1)) {
+            CompletableFuture<Integer> program =
+                    program(new EtcdProgram(shared), TestPorts.take(1).getFirst(), stop);
+            assertThat(program.get(LIMIT_SECONDS, TimeUnit.SECONDS)).isZero();
+            assertThat(err.toString()).contains("closed etcd server");
+        }
     }
 
     /** Without the other member, it can't publish its name. */
@@ -92,6 +107,11 @@ class StopTest {
 
     private CompletableFuture<Integer> program(int otherPort, CompletableFuture<Void> stop)
             throws Exception {
+        return program(new EtcdProgram(), otherPort, stop);
+    }
+
+    private CompletableFuture<Integer> program(
+            EtcdProgram etcd, int otherPort, CompletableFuture<Void> stop) throws Exception {
         List<Integer> ports = TestPorts.take(2);
         String client = "http://127.0.0.1:" + ports.get(0);
         String peer = "http://127.0.0.1:" + ports.get(1);
@@ -116,7 +136,7 @@ class StopTest {
                 .daemon()
                 .start(() -> {
                     try {
-                        status.complete(new EtcdProgram().run(invocation));
+                        status.complete(etcd.run(invocation));
                     } catch (Exception e) {
                         status.completeExceptionally(e);
                     }
