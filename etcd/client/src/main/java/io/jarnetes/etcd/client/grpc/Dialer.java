@@ -21,6 +21,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -58,11 +59,19 @@ final class Dialer {
     }
 
     private void lookUp(Address member, Promise<Connection> result) {
+        Runnable next;
         try {
             List<InetAddress> addresses = List.of(InetAddress.getAllByName(member.host()));
-            loop.execute(() -> connect(member, addresses, result));
+            next = () -> connect(member, addresses, result);
         } catch (UnknownHostException | RuntimeException e) {
-            result.tryFailure(e);
+            next = () -> result.tryFailure(e);
+        }
+        try {
+            loop.execute(next);
+        } catch (RejectedExecutionException e) {
+            // The loop has ended during the lookup, so nobody waits for the result. Failing it
+            // would only make Netty log that it can't call the listeners.
+            return;
         }
     }
 

@@ -109,15 +109,33 @@ public final class PeerDialer {
         if (isTls(url) && context == null) {
             throw new IllegalArgumentException("no TLS is configured for " + url);
         }
+        // From another thread, the loop could end between any two steps, and Netty would log that
+        // instead of calling the listeners.
         EventLoop loop = nextLoop();
+        loop.execute(() -> {
+            try {
+                connectOnLoop(loop, url, address, context, handler, result);
+            } catch (RuntimeException | Error e) {
+                result.completeExceptionally(e);
+            }
+        });
+    }
+
+    private static void connectOnLoop(
+            EventLoop loop,
+            URI url,
+            InetSocketAddress address,
+            @Nullable SslContext context,
+            ChannelHandler handler,
+            CompletableFuture<Channel> result) {
         if (loop.isShuttingDown()) {
-            // Netty would refuse the connection as well, but log a warning about it.
+            // The loop may have closed its connections already, and would leave a new one open.
             throw new RejectedExecutionException("the member has stopped");
         }
         Bootstrap bootstrap =
                 new Bootstrap()
                         .group(loop)
-                        .channel(NettyTransport.clientChannel(loops.group()))
+                        .channel(NettyTransport.clientChannel(loop))
                         .option(ChannelOption.TCP_NODELAY, true)
                         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, READ_TIMEOUT_MILLIS)
                         .handler(

@@ -71,6 +71,16 @@ class PeerHttpClientTest {
     }
 
     @Test
+    void aRequestFailsIfTheLoopEndsBeforeItIsDialed() {
+        CompletableFuture<Void> busy = new CompletableFuture<>();
+        group.execute(busy::join);
+        CompletableFuture<String> request = send("GET", PATIENT_MILLIS);
+        group.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+        busy.complete(null);
+        assertThatThrownBy(request::get).hasRootCauseMessage("the member has stopped");
+    }
+
+    @Test
     void theNextGetUsesTheSameConnection() throws Exception {
         try (Socket connection = keptConnection()) {
             CompletableFuture<String> second = send("GET", PATIENT_MILLIS);
