@@ -151,9 +151,8 @@ public final class HttpServer implements AutoCloseable {
      */
     public void close(Duration grace) {
         listener().close().awaitUninterruptibly();
-        inFlight.endLongRunning();
         try {
-            inFlight.await(grace);
+            inFlight.drain(grace);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -20,23 +20,25 @@ final class InFlight {
     }
 
     /**
-     * Ends watches and other long-running requests at once; they notice it by their {@code
-     * onClose}.
+     * Ends watches and other long-running requests, which notice it by their {@code onClose}, and
+     * waits for the other requests.
      */
-    void endLongRunning() {
+    void drain(Duration limit) throws InterruptedException {
+        long end = System.nanoTime() + limit.toNanos();
+        endLongRunning();
+        while (!exchanges.isEmpty() && System.nanoTime() < end) {
+            Thread.sleep(LOOK_MILLIS);
+            // A request is known to be a watch only after it has passed some filters, and open
+            // connections still bring new requests.
+            endLongRunning();
+        }
+    }
+
+    private void endLongRunning() {
         for (Exchange exchange : exchanges) {
             if (exchange.longRunning()) {
                 exchange.stop();
             }
         }
-    }
-
-    /** Waits for the other requests; true if none is left. */
-    boolean await(Duration limit) throws InterruptedException {
-        long end = System.nanoTime() + limit.toNanos();
-        while (!exchanges.isEmpty() && System.nanoTime() < end) {
-            Thread.sleep(LOOK_MILLIS);
-        }
-        return exchanges.isEmpty();
     }
 }

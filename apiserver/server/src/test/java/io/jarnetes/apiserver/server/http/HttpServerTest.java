@@ -9,6 +9,7 @@ import io.jarnetes.base.tls.Tls;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -297,7 +298,7 @@ class HttpServerTest {
     }
 
     @Test
-    void closingEndsWatchesAndWaitsForRequests() throws Exception {
+    void closingWaitsForRequests() throws Exception {
         CountDownLatch in = new CountDownLatch(1);
         application =
                 exchange -> {
@@ -318,5 +319,52 @@ class HttpServerTest {
             server.close(Duration.ofSeconds(5));
             assertThat(answer.get(10, TimeUnit.SECONDS).body()).isEqualTo("late");
         }
+    }
+
+    @Test
+    void closingAlsoEndsAWatchThatBeginsMeanwhile() throws Exception {
+        CompletableFuture<Void> held = new CompletableFuture<>();
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        application =
+                exchange -> {
+                    if (exchange.uri().equals("/held")) {
+                        held.complete(null);
+                        released.join();
+                        Answers.text(exchange, 200, "ok");
+                    } else {
+                        watch(exchange);
+                    }
+                };
+        HttpRequest watch = HttpRequest.newBuilder(uri("/watch")).build();
+        try (HttpClient client = client(HttpClient.Version.HTTP_2)) {
+            InputStream early =
+                    client.send(watch, HttpResponse.BodyHandlers.ofInputStream()).body();
+            // This request keeps the server from closing the connection.
+            var other =
+                    client.sendAsync(
+                            HttpRequest.newBuilder(uri("/held")).build(),
+                            HttpResponse.BodyHandlers.ofString());
+            held.join();
+            var closed = executor.submit(() -> server.close(Duration.ofMinutes(1)));
+            try (early) {
+                assertThat(early.readAllBytes()).isEmpty();
+                assertThat(client.send(watch, HttpResponse.BodyHandlers.ofString()).body())
+                        .isEmpty();
+            } finally {
+                released.complete(null);
+            }
+            assertThat(other.get().body()).isEqualTo("ok");
+            closed.get();
+        }
+    }
+
+    private static void watch(Exchange exchange) {
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        exchange.onClose(() -> ended.complete(null));
+        exchange.start(200, List.of());
+        exchange.flush();
+        exchange.markLongRunning();
+        ended.join();
+        exchange.end();
     }
 }
