@@ -36,10 +36,11 @@ public final class Bootstrap implements AutoCloseable {
     private static final Duration LATER = Duration.ofSeconds(1);
 
     /**
-     * How long loading all caches is put off: controllers that start at the same time load most of
-     * them anyway.
+     * When to load the caches and the CustomResourceDefinitions that no request has needed yet.
+     * Controllers that start at the same time need the processors first, and ask for most of it
+     * anyway.
      */
-    private static final Duration CACHES = Duration.ofSeconds(5);
+    private static final Duration UNASKED = Duration.ofSeconds(5);
 
     private final Settings settings;
     private final Hooks hooks;
@@ -107,7 +108,8 @@ public final class Bootstrap implements AutoCloseable {
     /**
      * Starts; {@link Hooks} show the progress.
      *
-     * @param definitions begins to read the CustomResourceDefinitions; called when the rest is done
+     * @param definitions begins to read the CustomResourceDefinitions; called some seconds after
+     *     the rest is done
      */
     public void start(Runnable definitions) {
         storage.createTogether(true);
@@ -143,8 +145,8 @@ public final class Bootstrap implements AutoCloseable {
         steps.once("token-tracking", Hooks.TOKEN_TRACKING, this::tokenTracking);
         steps.once("api-services", Hooks.API_SERVICES, this::apiServices);
         identity();
-        steps.afterwards("definitions", Duration.ZERO, definitions);
-        steps.afterwards("caches", CACHES, storage::loadCaches);
+        steps.afterwards("definitions", UNASKED, definitions);
+        steps.afterwards("caches", UNASKED, storage::loadCaches);
         steps.allBegun();
     }
 

@@ -137,9 +137,14 @@ public final class CustomResources implements ServedResources, AutoCloseable {
 
     @Override
     public ResourceTable including(GroupVersion version, String resource) {
-        return synced.isDone() || builtIn.find(version, resource).isPresent()
-                ? served.table()
-                : all();
+        if (synced.isDone()) {
+            return served.table();
+        }
+        if (DEFINITIONS.equals(new GroupResource(version.group(), resource))) {
+            // The client may be about to wait for a definition to be established.
+            start();
+        }
+        return builtIn.find(version, resource).isPresent() ? served.table() : all();
     }
 
     /** What is served, once the stored definitions have been read. */
