@@ -2,9 +2,16 @@ package io.jarnetes.apiserver.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.apiserver.schema.GroupVersion;
+import io.jarnetes.apiserver.server.customresources.CustomResources;
 import io.jarnetes.apiserver.server.storage.FakeEtcdKv;
+import io.jarnetes.apiserver.server.storage.Storage;
+import io.jarnetes.apiserver.server.storage.etcd.EtcdConnection;
 import io.jarnetes.base.Eventually;
+import io.jarnetes.base.Supervisor;
+import io.jarnetes.base.log.Log;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,9 +55,8 @@ class DefinitionsAtOnceTest {
         return client.call("GET", path, ADMIN, "").body().contains(text);
     }
 
-    /** The server doesn't read the stored definitions before it listens, or before it is ready. */
-    @Test
-    void theFirstRequestsAfterARestartFindAllCustomResources() throws Exception {
+    /** An etcd with an established definition in each group, and no server. */
+    private FakeEtcdKv etcdWithDefinitions() throws Exception {
         FakeEtcdKv etcd = new FakeEtcdKv();
         try (ServedApi api = new ServedApi(dir, etcd);
                 ServedClient client = new ServedClient(api.url())) {
@@ -65,6 +71,13 @@ class DefinitionsAtOnceTest {
                         () -> condition(client, group, "as", "InitialNamesAccepted"));
             }
         }
+        return etcd;
+    }
+
+    /** The server doesn't read the stored definitions before it listens, or before it is ready. */
+    @Test
+    void theFirstRequestsAfterARestartFindAllCustomResources() throws Exception {
+        FakeEtcdKv etcd = etcdWithDefinitions();
         String last = "g" + (GROUPS - 1) + ".example.com";
         for (String path : List.of("/apis/" + last + "/v1/as", "/apis", "/openapi/v3")) {
             try (ServedApi api = new ServedApi(dir, etcd);
@@ -73,6 +86,29 @@ class DefinitionsAtOnceTest {
                 assertThat(reply.status()).as(path).isEqualTo(200);
                 assertThat(reply.body()).as(path).contains(last);
             }
+        }
+    }
+
+    /** The bootstrap would start the reading too, seconds later, so it doesn't run here. */
+    @Test
+    void aRequestForDefinitionsStartsReadingThem() throws Exception {
+        FakeEtcdKv etcd = etcdWithDefinitions();
+        ApiServerComponent parts =
+                DaggerApiServerComponent.factory()
+                        .create(
+                                ServedApi.config(dir),
+                                (config, loops) -> EtcdConnection.to(etcd),
+                                Clock.systemUTC(),
+                                new Supervisor(Log.none(), failure -> {}),
+                                Log.none());
+        GroupVersion extensions = new GroupVersion("apiextensions.k8s.io", "v1");
+        GroupVersion custom = new GroupVersion("g0.example.com", "v1");
+        try (Closer closer = parts.closer()) {
+            closer.add(parts.storage(), Storage::close).start();
+            CustomResources customs = closer.add(parts.customResources(), CustomResources::close);
+            Eventually.until(
+                    "the stored definitions to be served",
+                    () -> customs.including(extensions, "customresourcedefinitions").has(custom));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server;
 
+import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.options.ApiServerFlags;
 import io.jarnetes.apiserver.server.storage.FakeEtcdKv;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdConnection;
@@ -57,6 +58,18 @@ final class ServedApi implements AutoCloseable {
     /** Starts on an etcd that already has data. */
     ServedApi(Path dir, FakeEtcdKv etcd, String... more) throws IOException, FlagException {
         this.etcd = etcd;
+        server =
+                ApiServer.start(
+                        config(dir, more),
+                        (config, loops) ->
+                                EtcdConnection.to(config.endpoints().equals(OTHER) ? other : etcd),
+                        new ServerTime(),
+                        Log.none(),
+                        new CompletableFuture<>());
+    }
+
+    /** The server's configuration. The files that it names are written to {@code dir}. */
+    static ApiServerConfig config(Path dir, String... more) throws IOException, FlagException {
         KeyPair pair = signer();
         Path key = pem(dir.resolve("sa.key"), "PRIVATE KEY", pair.getPrivate().getEncoded());
         Path open = pem(dir.resolve("sa.pub"), "PUBLIC KEY", pair.getPublic().getEncoded());
@@ -77,14 +90,7 @@ final class ServedApi implements AutoCloseable {
         words.addAll(List.of(more));
         ApiServerFlags flags = new ApiServerFlags();
         flags.parse(words);
-        server =
-                ApiServer.start(
-                        flags.config(),
-                        (config, loops) ->
-                                EtcdConnection.to(config.endpoints().equals(OTHER) ? other : etcd),
-                        new ServerTime(),
-                        Log.none(),
-                        new CompletableFuture<>());
+        return flags.config();
     }
 
     private static KeyPair signer() {
