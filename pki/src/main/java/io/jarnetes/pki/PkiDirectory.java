@@ -14,7 +14,6 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A directory with the keys and certificates of one cluster. */
@@ -63,7 +62,7 @@ public final class PkiDirectory {
 
     /**
      * Makes everything that is missing: authorities, certificates with their requests, kubeconfigs,
-     * encryption configuration. Existing files stay as they are.
+     * encryption configuration. Existing files stay as they are, except that a context without a namespace gets {@code default}.
      *
      * @throws PkiException when a file can't be written, or a certificate has no key beside it
      */
@@ -139,7 +138,12 @@ public final class PkiDirectory {
                     authority.issue(profile, keys.getPublic(), options.validity());
             PemFiles.writePair(key(profile.name()), keys, certificate(profile.name()), certificate);
         }
-        if (hasKubeconfig(profile) && !Files.exists(kubeconfig(profile.name()))) {
+        if (!hasKubeconfig(profile)) {
+            return;
+        }
+        if (Files.exists(kubeconfig(profile.name()))) {
+            Kubeconfig.addNamespace(kubeconfig(profile.name()));
+        } else {
             String server =
                     profile.name().equals("admin")
                             ? options.adminServer()
@@ -189,7 +193,7 @@ public final class PkiDirectory {
         String user = name.equals("admin") ? "admin" : profile.commonName();
         String text =
                 Kubeconfig.text(
-                        contextOf(kubeconfig(name)),
+                        Kubeconfig.Context.of(kubeconfig(name)),
                         server,
                         user,
                         PemFiles.pem(
@@ -308,30 +312,7 @@ public final class PkiDirectory {
         X509Certificate fresh = authority.issue(whole, keys.getPublic(), options.validity());
         PemFiles.writePair(key(profile.name()), keys, certificate(profile.name()), fresh);
         if (Files.exists(kubeconfig(profile.name()))) {
-            writeKubeconfig(profile, serverOf(kubeconfig(profile.name())));
-        }
-    }
-
-    /** Keeps the name of the context when a file is rewritten, because people's commands use it. */
-    private static String contextOf(Path kubeconfig) {
-        return Files.exists(kubeconfig)
-                ? setting(kubeconfig, "current-context").orElse(Kubeconfig.CONTEXT)
-                : Kubeconfig.CONTEXT;
-    }
-
-    private static String serverOf(Path kubeconfig) {
-        return setting(kubeconfig, "server")
-                .orElseThrow(() -> new PkiException(kubeconfig + " has no line \"server: URL\""));
-    }
-
-    private static Optional<String> setting(Path kubeconfig, String key) {
-        try (Stream<String> lines = Files.lines(kubeconfig)) {
-            return lines.map(String::strip)
-                    .filter(line -> line.startsWith(key + ": "))
-                    .map(line -> line.substring(key.length() + 2))
-                    .findFirst();
-        } catch (IOException e) {
-            throw new PkiException(kubeconfig + " can't be read", e);
+            writeKubeconfig(profile, Kubeconfig.server(kubeconfig(profile.name())));
         }
     }
 

@@ -237,6 +237,30 @@ class PkiDirectoryTest {
     }
 
     @Test
+    void aContextWithoutANamespaceGetsDefaultAndNothingElseChanges() throws Exception {
+        pki().init(options);
+        Path kubeconfig = dir.resolve("admin.kubeconfig");
+        String edited = Files.readString(kubeconfig) + "- name: jane\n  user:\n    token: abc\n";
+        assertThat(edited).contains("\n    namespace: default\n");
+        Files.writeString(kubeconfig, edited.replace("    namespace: default\n", ""));
+        pki().issue(options, List.of(Profiles.admin()));
+        assertThat(Files.readString(kubeconfig)).isEqualTo(edited);
+    }
+
+    @Test
+    void aChosenNamespaceIsKept() throws Exception {
+        pki().init(options);
+        Path kubeconfig = dir.resolve("admin.kubeconfig");
+        String made = Files.readString(kubeconfig);
+        Files.writeString(kubeconfig, made.replace("namespace: default", "namespace: shop"));
+        pki().issue(options, List.of(Profiles.admin()));
+        pki().writeKubeconfig(Profiles.admin(), "https://127.0.0.1:1");
+        assertThat(Files.readString(kubeconfig))
+                .contains("\n    namespace: shop\n")
+                .doesNotContain("namespace: default");
+    }
+
+    @Test
     void rsaKeysAreCreatedOnRequest() throws Exception {
         PkiOptions rsa =
                 new PkiOptions(

@@ -44,11 +44,13 @@ final class AdminConfig {
                         .withName(values.get("current-context"))
                         .withNewContext()
                         .withCluster(values.get("cluster"))
+                        .withNamespace(values.get("namespace"))
                         .withUser(values.get("user"))
                         .endContext()
                         .build();
         return unencrypted()
                 .withMasterUrl(values.getOrDefault("server", "").replace("https://", "http://"))
+                .withNamespace(values.get("namespace"))
                 .withOauthToken(token)
                 .withContexts(context)
                 .withCurrentContext(context)

@@ -26,6 +26,7 @@ class AdminConfigTest {
                         contexts:
                         - context:
                             cluster: kubernetes-the-hard-way
+                            namespace: default
                             user: admin
                           name: jarnetes
                         current-context: jarnetes
@@ -41,7 +42,7 @@ class AdminConfigTest {
         Config read = AdminConfig.read(dir);
 
         assertThat(read.getMasterUrl()).isEqualTo("http://127.0.0.1:6443/");
-        assertThat(read.getNamespace()).isEqualTo(expected.getNamespace());
+        assertThat(read.getNamespace()).isEqualTo(expected.getNamespace()).isEqualTo("default");
         assertThat(read.getOauthToken()).isEqualTo("c0ffee");
         assertThat(read.getCurrentContext().getName())
                 .isEqualTo(expected.getCurrentContext().getName());
