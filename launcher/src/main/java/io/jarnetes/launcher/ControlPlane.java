@@ -1,5 +1,9 @@
 package io.jarnetes.launcher;
 
+import io.jarnetes.launcher.components.Components;
+import io.jarnetes.launcher.directory.StatusFile;
+import io.jarnetes.launcher.patience.Patience;
+import java.lang.management.ManagementFactory;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.launcher.components.CommandLines;
@@ -46,32 +50,39 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
+ * <p>A component that ends by itself is started again, with back-off, unless it can't recover
+ * ({@link #failed}).
+ *
  * <p>It prints nothing: the components log to files. The JVM itself warns of native code unless it
  * is started with {@code --enable-native-access=ALL-UNNAMED}.
  */
 public final class ControlPlane implements AutoCloseable {
 
+    /** How long a start may go without progress. */
     private static final Duration READY_LIMIT = Duration.ofSeconds(180);
-    private static final Duration STOP_LIMIT = Duration.ofSeconds(8);
+
     private static final long LOOK_NANOS = 10_000_000;
 
     private final DataDirectory directory;
     private final CommandLines lines;
     private final UpOptions options;
-    private final List<Component> components = new ArrayList<>();
+    private final Progress progress;
+    private final Credentials credentials;
+    private final AdministratorKey administratorKey;
     private final EtcdMembers members = new EtcdMembers();
-    private final CompletableFuture<String> failed = new CompletableFuture<>();
-    private volatile boolean closing;
     private final ServerTime time = new ServerTime();
+    private final Components components;
     private @Nullable Snapshots snapshots;
 
-    private final AdministratorKey administratorKey;
-
-    private ControlPlane(DataDirectory directory, CommandLines lines, UpOptions options) {
+    private ControlPlane(
+            DataDirectory directory, CommandLines lines, UpOptions options, Progress progress) {
         this.directory = directory;
         this.lines = lines;
         this.options = options;
-        this.administratorKey = new AdministratorKey(pki(), pkiOptions(List.of()));
+        this.progress = progress;
+        this.credentials = new Credentials(options, lines);
+        this.administratorKey = new AdministratorKey(credentials.pki(), credentials.pkiOptions());
+        this.components = new Components(lines.all(), this::launch, progress::notice, this::record);
     }
 
     /**
@@ -89,9 +100,9 @@ public final class ControlPlane implements AutoCloseable {
         refuseWindows();
         DataDirectory directory = DataDirectory.open(options.dataDir());
         try {
-            ControlPlane cluster = prepare(directory, options);
+            ControlPlane cluster = prepare(directory, options, progress);
             try {
-                cluster.run(progress, stop);
+                cluster.run(stop);
             } catch (RuntimeException | Error e) {
                 cluster.stopAll();
                 throw e;
@@ -116,13 +127,18 @@ public final class ControlPlane implements AutoCloseable {
 
     /** Fills a data directory with everything that the components need, without starting them. */
     static ControlPlane prepare(DataDirectory directory, UpOptions options) {
+        return prepare(directory, options, Progress.silent());
+    }
+
+    private static ControlPlane prepare(
+            DataDirectory directory, UpOptions options, Progress progress) {
         directory.check(options);
         Ports ports = Ports.choose(options, directory.peerPorts());
         directory.remember(options, ports, host());
         CommandLines lines =
                 new CommandLines(options, ports, directory.path(), directory.identity());
-        ControlPlane cluster = new ControlPlane(directory, lines, options);
-        cluster.credentials();
+        ControlPlane cluster = new ControlPlane(directory, lines, options, progress);
+        cluster.credentials.complete();
         return cluster;
     }
 
@@ -142,92 +158,33 @@ public final class ControlPlane implements AutoCloseable {
         }
     }
 
-    /**
-     * Creates the missing certificates and kubeconfigs, and updates the kubeconfigs if the API
-     * server's port has changed.
-     */
-    private void credentials() {
-        PkiDirectory pki = pki();
-        List<String> nodes =
-                IntStream.range(0, options.nodes()).mapToObj(i -> "node-" + i).toList();
-        String server = lines.apiserverUrl();
-        List<Profile> profiles = Profiles.all(nodes, List.of());
-        pki.issue(pkiOptions(nodes), profiles);
-        for (Profile profile : profiles) {
-            Path kubeconfig = pki.kubeconfig(profile.name());
-            if (Files.exists(kubeconfig) && !pointsTo(kubeconfig, server)) {
-                pki.writeKubeconfig(profile, server);
-            }
+    private Component launch(CommandLines.Line line) {
+        Map<String, Supplier<Program>> programs = Programs.all();
+        programs.put(members.name(), () -> members);
+        Supplier<Program> program = programs.get(line.program());
+        if (program == null) {
+            throw new IllegalStateException("no program " + line.program());
         }
-        pki.encryption();
-        if (options.temporary()) {
-            pki.token(Profiles.admin());
-        }
-        refuseExpired(pki);
+        return Component.start(line, program.get(), directory.logs(), time);
     }
 
-    private PkiOptions pkiOptions(List<String> nodes) {
-        return new PkiOptions(
-                Algorithm.ECDSA_P256,
-                Duration.ofDays(PkiOptions.DEFAULT_DAYS),
-                List.of(),
-                nodes,
-                lines.apiserverUrl(),
-                lines.apiserverUrl());
-    }
-
-    private static boolean pointsTo(Path kubeconfig, String server) {
+    private void record(List<ComponentStatus> statuses) {
         try {
-            return Files.readString(kubeconfig).contains("server: " + server + "\n");
+            StatusFile.write(directory.path(), statuses);
         } catch (IOException e) {
-            throw new UserException(kubeconfig + " can't be read: " + Sentence.of(e), e);
+            progress.notice("`status` can't show what has changed: " + Sentence.of(e));
         }
     }
 
-    private void refuseExpired(PkiDirectory pki) {
-        for (PkiDirectory.Entry entry : pki.entries()) {
-            if (pki.left(entry.certificate()).isNegative()) {
-                boolean authority = entry.certificate().getBasicConstraints() >= 0;
-                throw new UserException(
-                        "the certificate %s expired on %s: %s"
-                                .formatted(
-                                        pki.certificate(entry.name()),
-                                        entry.certificate().getNotAfter().toInstant(),
-                                        authority
-                                                ? "it signed the others, so delete all *.crt, *.key"
-                                                        + " and *.kubeconfig below "
-                                                        + directory.pki()
-                                                        + ", and the next start creates new ones"
-                                                : "renew it with `jarnetes pki renew %s`"
-                                                        .formatted(directory.pki())));
-            }
-        }
-    }
-
-    private void run(Progress progress, CompletableFuture<Void> stop) {
+    private void run(CompletableFuture<Void> stop) {
         try {
             Files.createDirectories(directory.logs());
         } catch (IOException e) {
             throw new UserException("logs can't be written: " + Sentence.of(e), e);
         }
-        Map<String, Supplier<Program>> programs = Programs.all();
-        programs.put(members.name(), () -> members);
-        for (CommandLines.Line line : lines.all()) {
-            Supplier<Program> program = programs.get(line.program());
-            if (program == null) {
-                throw new IllegalStateException("no program " + line.program());
-            }
-            Component component = Component.start(line, program.get(), directory.logs(), time);
-            components.add(component);
-            component
-                    .ended()
-                    .whenComplete((status, failure) -> {
-                        if (!closing) {
-                            failed.complete(component.obituary());
-                        }
-                    });
-        }
-        if (awaitReady(progress, stop)) {
+        components.startAll();
+        if (awaitReady(stop)) {
+            components.ready();
             directory.ready(EnvFile.text(this));
             // A temporary control plane makes the key only when its kubeconfig is asked for, so
             // that it doesn't take CPU time from the first test.
@@ -237,36 +194,29 @@ public final class ControlPlane implements AutoCloseable {
         }
     }
 
-    private boolean awaitReady(Progress progress, CompletableFuture<Void> stop) {
+    private boolean awaitReady(CompletableFuture<Void> stop) {
         PkiDirectory pki = pki();
-        long end = System.nanoTime() + READY_LIMIT.toNanos();
-        try (ApiProbe api =
-                        new ApiProbe(
-                                lines.apiserverUrl(),
-                                pki.certificate("admin"),
-                                pki.key("admin"),
-                                pki.certificate("ca"));
+        try (ApiProbe api = ApiProbe.administrator(lines.apiserverUrl(), pki, ApiProbe.STARTING);
                 EtcdProbe etcd = new EtcdProbe(api, etcdEndpoints(), insecureEtcd() ? null : pki)) {
             // Ends requests that are still waiting for an answer, so that they don't delay the
-            // stop.
-            stop.thenRun(api::close);
-            stop.thenRun(etcd::close);
+            // stop or the error.
+            CompletableFuture<Object> over = CompletableFuture.anyOf(stop, failed());
+            over.thenRun(api::close);
+            over.thenRun(etcd::close);
             Readiness readiness =
                     new Readiness(api, etcd, options, lines, directory.identity(), progress);
-            while (!readiness.look()) {
+            // A start loads classes all along, however slow the machine is, but not for ever.
+            Patience patience =
+                    new Patience(READY_LIMIT, () -> readiness.passed() + loadedClasses());
+            while (!readiness.look() || !components.waiting().isEmpty() || failed().isDone()) {
                 if (stop.isDone()) {
                     return false;
                 }
-                if (failed.isDone()) {
-                    throw new UserException(failed.join());
+                if (failed().isDone()) {
+                    throw new UserException(failed().join());
                 }
-                if (System.nanoTime() > end) {
-                    throw new UserException(
-                            "not ready after %d s, waiting for %s; the logs are in %s"
-                                    .formatted(
-                                            READY_LIMIT.toSeconds(),
-                                            readiness.missing(),
-                                            directory.logs()));
+                if (patience.exhausted()) {
+                    throw notReady(readiness, patience);
                 }
                 LockSupport.parkNanos(LOOK_NANOS);
             }
@@ -274,9 +224,55 @@ public final class ControlPlane implements AutoCloseable {
         return true;
     }
 
-    /** Completes with one sentence when a component has ended without being asked to. */
+    private static long loadedClasses() {
+        return ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
+    }
+
+    private UserException notReady(Readiness readiness, Patience patience) {
+        String missing = readiness.missing();
+        return new UserException(
+                "not ready after %d s, and no longer making progress: time ran out waiting for %s; the logs are in %s"
+                        .formatted(
+                                patience.waited().toSeconds(),
+                                missing.isEmpty()
+                                        ? String.join(", ", components.waiting())
+                                        : missing,
+                                directory.logs()));
+    }
+
+    /**
+     * Completes with one sentence when a component has ended for a reason that a restart can't
+     * correct, such as a full disk or damaged data. The other components run until {@link #close}.
+     */
     public CompletableFuture<String> failed() {
-        return failed;
+        return components.failed();
+    }
+
+    /** All components, each after those that it depends on. */
+    public List<ComponentStatus> components() {
+        return components.statuses();
+    }
+
+    /**
+     * Stops one component and waits until it has ended. It stays stopped until {@link
+     * #startComponent}, and all others go on.
+     *
+     * @param name one of the names in {@link #components}
+     * @throws UserException if there is no such component, or if it doesn't stop
+     */
+    public void stopComponent(String name) {
+        components.stop(name);
+    }
+
+    /**
+     * Starts a component that is stopped or waits for its restart; does nothing if it runs. Returns
+     * before the component is ready.
+     *
+     * @param name one of the names in {@link #components}
+     * @throws UserException if there is no such component
+     */
+    public void startComponent(String name) {
+        components.start(name);
     }
 
     /** The API server's URL. */
@@ -299,7 +295,7 @@ public final class ControlPlane implements AutoCloseable {
      * The directory of keys and certificates; clients of etcd use {@code etcd/healthcheck-client}.
      */
     public PkiDirectory pki() {
-        return new PkiDirectory(directory.pki(), Clock.systemUTC(), new SecureRandom());
+        return credentials.pki();
     }
 
     /** Whether etcd speaks plain HTTP. */
@@ -358,27 +354,13 @@ public final class ControlPlane implements AutoCloseable {
     }
 
     private void stopAll() {
-        closing = true;
         synchronized (this) {
             if (snapshots != null) {
                 snapshots.close();
             }
         }
         administratorKey.close();
-        long end = System.nanoTime() + STOP_LIMIT.toNanos();
-        // First all clients of the API server, at the same time; then the API server, then etcd's
-        // members.
-        stop(end, name -> !name.startsWith("etcd-") && !name.equals("kube-apiserver"));
-        stop(end, name -> name.equals("kube-apiserver"));
-        stop(end, name -> name.startsWith("etcd-"));
+        components.close();
         members.close();
-    }
-
-    private void stop(long end, java.util.function.Predicate<String> which) {
-        List<Component> group = components.stream().filter(c -> which.test(c.name())).toList();
-        group.forEach(Component::stop);
-        for (Component component : group) {
-            component.await(Duration.ofNanos(Math.max(1_000_000, end - System.nanoTime())));
-        }
     }
 }

@@ -17,6 +17,13 @@ public interface Progress {
      */
     default void waiting(String what) {}
 
+    /**
+     * Something that the user should know of, such as a component that has ended and when it starts
+     * again. Called from any thread, and also after the start. It must not start or stop
+     * components, nor wait for that.
+     */
+    default void notice(String sentence) {}
+
     /** Ignores everything. */
     static Progress silent() {
         return (what, detail) -> {};

@@ -6,7 +6,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Prints the progress of a start: a line for each component that is ready, and the one that is
- * being waited for, at the beginning and whenever nothing has been printed for a while.
+ * being waited for, at the beginning and whenever nothing has been printed for a while. Later it
+ * prints which components end and restart.
  */
 final class StartLog implements Progress {
 
@@ -45,6 +46,11 @@ final class StartLog implements Progress {
         awaited = what;
         long seconds = Duration.ofNanos(nanos.getAsLong() - began).toSeconds();
         print("waiting for " + what + (first ? "" : " (" + seconds + " s so far)"));
+    }
+
+    @Override
+    public void notice(String sentence) {
+        out.println(sentence);
     }
 
     private void print(String line) {

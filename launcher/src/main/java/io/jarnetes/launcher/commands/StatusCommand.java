@@ -1,5 +1,8 @@
 package io.jarnetes.launcher.commands;
 
+import io.jarnetes.launcher.directory.StatusFile;
+import io.jarnetes.launcher.health.StatusTable;
+import java.time.Instant;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.launcher.directory.DataDirectory;
@@ -21,11 +24,9 @@ public final class StatusCommand extends OwnCommand {
             """
             Usage: jarnetes status [--data-dir DIR]
 
-            Asks every component for its health. The exit status is 0 if all are healthy.
+            Asks every component for its health, and shows which ones are stopped or were restarted,
+            and why. The exit status is 0 if all are healthy.
             """;
-
-    private static final List<String> TITLES =
-            List.of("COMPONENT", "HEALTH", "LEADER", "VERSION", "ADDRESS");
 
     private final Flag<String> dataDir = flags.dataDir("The directory given to `up`.");
 
@@ -41,10 +42,8 @@ public final class StatusCommand extends OwnCommand {
             throw new UserException(DataDirectory.nothingRuns(dir));
         }
         List<ComponentHealth> components = HealthCheck.of(dir, Remembered.read(dir)).all();
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(TITLES);
-        components.forEach(component -> rows.add(component.cells()));
-        invocation.out().print(Columns.text(rows, Terminal.width(invocation)));
-        return components.stream().allMatch(ComponentHealth::healthy) ? 0 : 1;
+        StatusTable table = new StatusTable(components, StatusFile.read(dir), Instant.now());
+        invocation.out().print(table.text(Terminal.width(invocation)));
+        return table.healthy() ? 0 : 1;
     }
 }

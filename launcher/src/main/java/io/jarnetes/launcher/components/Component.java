@@ -8,8 +8,6 @@ import io.jarnetes.launcher.text.UserException;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,67 +18,68 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Runs a program on a thread of its own, with its output in a log file. */
+/** One run of a program, on a thread of its own, with its output in a log file. */
 public final class Component {
 
     private final CommandLines.Line line;
+    private final Path logs;
     private final Path log;
-    private final long logStart;
     private final CompletableFuture<Void> stop = new CompletableFuture<>();
     private final CompletableFuture<Integer> ended = new CompletableFuture<>();
+    private volatile String lastWords = "";
 
-    private Component(CommandLines.Line line, Path log, long logStart) {
+    private Component(CommandLines.Line line, Path logs) {
         this.line = line;
-        this.log = log;
-        this.logStart = logStart;
+        this.logs = logs;
+        this.log = logs.resolve(line.component() + ".log");
     }
 
     /** Starts a program, which logs to {@code <component>.log} in {@code logs}. */
     public static Component start(
             CommandLines.Line line, Program program, Path logs, ServerTime time) {
-        Path log = logs.resolve(line.component() + ".log");
-        Component component = new Component(line, log, log.toFile().length());
-        PrintStream out;
-        try {
-            out =
-                    new PrintStream(
-                            new BufferedOutputStream(
-                                    Files.newOutputStream(
-                                            component.log,
-                                            StandardOpenOption.CREATE,
-                                            StandardOpenOption.APPEND)),
-                            true,
-                            StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UserException("a log can't be written: " + Sentence.of(e), e);
-        }
+        Component component = new Component(line, logs);
         Thread.ofPlatform()
                 .name(line.component())
                 .daemon()
-                .start(() -> component.run(program, out, time));
+                .start(() -> component.run(program, time));
         return component;
     }
 
-    private void run(Program program, PrintStream out, ServerTime time) {
-        try (out) {
-            ended.complete(
-                    program.run(new Invocation(line.args(), line.env(), out, out, stop, time)));
+    private void run(Program program, ServerTime time) {
+        try {
+            ended.complete(runWithLog(program, time));
         } catch (Throwable e) {
             // However a component ends, the control plane must learn of it.
+            ended.completeExceptionally(e);
+        }
+    }
+
+    private int runWithLog(Program program, ServerTime time) throws Exception {
+        LastWords words = openLog();
+        try (PrintStream out =
+                new PrintStream(new BufferedOutputStream(words), true, StandardCharsets.UTF_8)) {
             try {
-                Files.writeString(log, trace(e), StandardOpenOption.APPEND);
-            } catch (IOException unwritten) {
-                e.addSuppressed(unwritten);
-            } finally {
-                ended.completeExceptionally(e);
+                int status =
+                        program.run(new Invocation(line.args(), line.env(), out, out, stop, time));
+                out.flush();
+                lastWords = status == 0 && stop.isDone() ? "" : words.text();
+                return status;
+            } catch (Exception | Error e) {
+                e.printStackTrace(out);
+                throw e;
             }
         }
     }
 
-    private static String trace(Throwable failure) {
-        StringWriter text = new StringWriter();
-        failure.printStackTrace(new PrintWriter(text));
-        return text.toString();
+    private LastWords openLog() {
+        try {
+            Files.createDirectories(logs);
+            return new LastWords(
+                    Files.newOutputStream(
+                            log, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
+        } catch (IOException e) {
+            throw new UserException("a log can't be written: " + Sentence.of(e), e);
+        }
     }
 
     public String name() {
@@ -92,16 +91,19 @@ public final class Component {
         return ended;
     }
 
-    /** The reason why it ended: its exception, or the last error in its log. */
-    public String obituary() {
-        String why;
+    /** Why it ended: its exception, or the error in its log. */
+    String reason() {
         if (ended.isCompletedExceptionally()) {
-            why = ": " + Sentence.of(ended.exceptionNow());
-        } else {
-            String last = LastWords.of(log, logStart);
-            why = " (exit status " + ended.getNow(0) + ")" + (last.isEmpty() ? "" : ": " + last);
+            return Sentence.of(ended.exceptionNow());
         }
-        return "%s ended%s; its log is %s".formatted(name(), why, log);
+        return lastWords.isEmpty() ? "it gave no reason" : lastWords;
+    }
+
+    /** Says that it ended, why, and where its log is. */
+    public String obituary() {
+        String status =
+                ended.isCompletedExceptionally() ? "" : " (exit status " + ended.getNow(0) + ")";
+        return "%s ended%s: %s; its log is %s".formatted(name(), status, reason(), log);
     }
 
     /** Asks the component to stop. */

@@ -1,12 +1,9 @@
 package io.jarnetes.launcher.components;
 
-import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
@@ -14,47 +11,89 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Finds the last error in a program's log and strips the log's own format, for a message to a
- * person.
+ * Passes a program's output on to its log, and remembers the line that best explains why the
+ * program ended. That line can't be read from the log later, because the disk may be full.
  */
-final class LastWords {
+final class LastWords extends OutputStream {
+
+    private static final int LONGEST_LINE_BYTES = 16_384;
 
     /** klog's header: level, date, time, process, place. */
     private static final Pattern KLOG = Pattern.compile("[IWEF]\\d{4} \\S+ +\\d+ \\S+] (.*)");
 
-    /** Marks an error in the format of klog or zap. */
+    /** Begins an error in the format of klog or zap. A removed member of etcd only warns. */
     private static final Pattern ERROR =
-            Pattern.compile("[EF]\\d{4} .*|\\{\"level\":\"(error|fatal|panic)\".*");
+            Pattern.compile(
+                    "[EF]\\d{4} |\\{\"level\":\"(error|fatal|panic|warn\".*\"server error)\"");
 
-    private LastWords() {}
+    /** Begins an error that ends the program. Others may follow it while the program closes. */
+    private static final Pattern FATAL =
+            Pattern.compile(
+                    "F|\\{\"level\":\"(fatal|panic|warn)\"|E[^]]*] \"?"
+                            + "([Ll]eaderelection lost|Shutting down after|command failed)");
 
-    /**
-     * The message of the last error, or that of the last line if there is no error; empty for an
-     * empty log.
-     *
-     * @param start the offset at which the present run begins; earlier runs may have failed for
-     *     other reasons
-     */
-    static String of(Path log, long start) {
-        String last = "";
-        String error = "";
-        try (InputStream in = Files.newInputStream(log)) {
-            in.skipNBytes(start);
-            BufferedReader lines =
-                    new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                if (line.isBlank()) {
-                    continue;
-                }
-                last = line;
-                error = ERROR.matcher(line).matches() ? line : error;
-            }
-        } catch (IOException e) {
-            return "";
-        }
-        return message(error.isEmpty() ? last : error);
+    private final OutputStream log;
+    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+    private String last = "";
+    private String error = "";
+    private String fatal = "";
+
+    LastWords(OutputStream log) {
+        this.log = log;
     }
 
+    @Override
+    public void write(int value) throws IOException {
+        write(new byte[] {(byte) value}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+        remember(bytes, offset, offset + length);
+        log.write(bytes, offset, length);
+    }
+
+    private synchronized void remember(byte[] bytes, int start, int end) {
+        int from = start;
+        for (int i = start; i < end; i++) {
+            if (bytes[i] == '\n') {
+                append(bytes, from, i);
+                endLine();
+                from = i + 1;
+            }
+        }
+        append(bytes, from, end);
+    }
+
+    private void append(byte[] bytes, int from, int to) {
+        line.write(bytes, from, Math.min(to - from, LONGEST_LINE_BYTES - line.size()));
+    }
+
+    private void endLine() {
+        String text = line.toString(StandardCharsets.UTF_8);
+        line.reset();
+        if (text.isBlank()) {
+            return;
+        }
+        last = text;
+        if (ERROR.matcher(text).lookingAt()) {
+            error = text;
+            if (fatal.isEmpty() && FATAL.matcher(text).lookingAt()) {
+                fatal = text;
+            }
+        }
+    }
+
+    /**
+     * The message of the first fatal error, or else of the last error, or else of the last line;
+     * empty if there was no output.
+     */
+    synchronized String text() {
+        endLine();
+        return message(!fatal.isEmpty() ? fatal : !error.isEmpty() ? error : last);
+    }
+
+    /** Strips the log's own format from a line, for a message to a person. */
     static String message(String line) {
         if (line.startsWith("{")) {
             return zap(line);
@@ -72,5 +111,15 @@ final class LastWords {
         } catch (JacksonException e) {
             return line.strip();
         }
+    }
+
+    @Override
+    public void flush() throws IOException {
+        log.flush();
+    }
+
+    @Override
+    public void close() throws IOException {
+        log.close();
     }
 }

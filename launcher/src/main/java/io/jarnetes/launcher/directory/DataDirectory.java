@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /**
  * The directory of one control plane, which is locked while it runs. It contains {@code etcd-N},
  * {@code pki}, {@code logs}, {@code jarnetes.properties} ({@link Remembered}) and, while the
- * control plane is ready, {@code jarnetes.env}.
+ * control plane is ready, {@code jarnetes.env}. Once a component has ended, there is also a {@link
+ * StatusFile}.
  */
 public final class DataDirectory implements AutoCloseable {
 
@@ -80,8 +81,9 @@ public final class DataDirectory implements AutoCloseable {
         try {
             DataDirectory directory = new DataDirectory(dir, lock, made);
             directory.removeEnv();
+            StatusFile.delete(dir);
             return directory;
-        } catch (RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             lock.close();
             throw e;
         }

@@ -1,5 +1,7 @@
 package io.jarnetes.launcher.health;
 
+import org.jspecify.annotations.Nullable;
+import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.KubeConfig;
@@ -14,27 +16,54 @@ import java.util.Optional;
 /** Queries a component over HTTP, to see whether it is ready. */
 public final class ApiProbe implements AutoCloseable {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    /**
+     * The time limit while a control plane starts. On a slow machine, a shorter one would give up
+     * the same request again and again.
+     */
+    public static final Duration STARTING = Duration.ofSeconds(30);
 
     private final ApiClient connection;
     private final ApiClient client;
+    private final Duration limit;
+    private volatile boolean timedOut;
 
-    private ApiProbe(KubeConfig config) {
+    private ApiProbe(KubeConfig config, Duration limit) {
         try {
             connection = ApiClient.connect(config, "jarnetes");
         } catch (IOException e) {
             throw new IllegalStateException("a certificate can't be used", e);
         }
-        client = connection.withTimeout(TIMEOUT);
+        this.client = connection.withTimeout(limit);
+        this.limit = limit;
     }
 
-    /** A server that speaks plain HTTP. */
-    public ApiProbe(String server) {
-        this(new KubeConfig(server, null, null, null, null, false));
+    /**
+     * A probe of the API server.
+     *
+     * @param limit for each request
+     */
+    public static ApiProbe administrator(String server, PkiDirectory pki, Duration limit) {
+        return new ApiProbe(
+                identified(
+                        server, pki.certificate("admin"), pki.key("admin"), pki.certificate("ca")),
+                limit);
     }
 
-    public ApiProbe(String server, Path certificate, Path key, Path authority) {
-        this(identified(server, certificate, key, authority));
+    /**
+     * A probe of one member of etcd.
+     *
+     * @param pki null if etcd speaks plain HTTP
+     */
+    static ApiProbe member(String endpoint, @Nullable PkiDirectory pki, Duration limit) {
+        return new ApiProbe(
+                pki == null
+                        ? new KubeConfig(endpoint, null, null, null, null, false)
+                        : identified(
+                                endpoint,
+                                pki.certificate("etcd/healthcheck-client"),
+                                pki.key("etcd/healthcheck-client"),
+                                pki.certificate("etcd/ca")),
+                limit);
     }
 
     private static KubeConfig identified(
@@ -54,17 +83,26 @@ public final class ApiProbe implements AutoCloseable {
      * For a server whose certificate no known authority has signed, as that of {@code /healthz} and
      * metrics. It runs on this machine, and gets no credentials.
      */
-    static ApiProbe selfSigned(String server) {
-        return new ApiProbe(new KubeConfig(server, null, null, null, null, true));
+    static ApiProbe selfSigned(String server, Duration limit) {
+        return new ApiProbe(new KubeConfig(server, null, null, null, null, true), limit);
     }
 
     /** The body of a successful GET; empty if it fails. */
     public Optional<String> get(String path) {
+        long began = System.nanoTime();
         try {
             return Optional.of(client.text(path));
         } catch (ApiException e) {
+            if (System.nanoTime() - began >= limit.toNanos()) {
+                timedOut = true;
+            }
             return Optional.empty();
         }
+    }
+
+    /** What to say of a server that hasn't answered: it may be gone, or only slow. */
+    String noAnswer() {
+        return timedOut ? "no answer in " + limit.toSeconds() + " s" : "no answer";
     }
 
     /** Whether the server answers at all, even with an error. */

@@ -58,13 +58,7 @@ public final class EtcdProbe implements AutoCloseable {
 
     /** A probe of one member. */
     public static ApiProbe probe(String endpoint, @Nullable PkiDirectory pki) {
-        return pki == null
-                ? new ApiProbe(endpoint)
-                : new ApiProbe(
-                        endpoint,
-                        pki.certificate("etcd/healthcheck-client"),
-                        pki.key("etcd/healthcheck-client"),
-                        pki.certificate("etcd/ca"));
+        return ApiProbe.member(endpoint, pki, ApiProbe.STARTING);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.jarnetes.launcher.health;
 
+import io.jarnetes.launcher.patience.Load;
+import java.time.Duration;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.components.CommandLines;
 import io.jarnetes.launcher.directory.Ports;
@@ -23,10 +25,13 @@ import tools.jackson.databind.json.JsonMapper;
 /** Checks the health of all components of a running control plane in parallel. */
 public final class HealthCheck {
 
+    static final String NODES = "simulated nodes";
+
     private static final String NONE = "-";
     private static final String OK = "ok";
-    private static final String NO_ANSWER = "no answer";
+    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
 
+    private final Duration limit = Load.stretch(ANSWER_LIMIT);
     private final UpOptions options;
     private final CommandLines lines;
     private final String identity;
@@ -52,12 +57,7 @@ public final class HealthCheck {
 
     public List<ComponentHealth> all() {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-                ApiProbe api =
-                        new ApiProbe(
-                                lines.apiserverUrl(),
-                                pki.certificate("admin"),
-                                pki.key("admin"),
-                                pki.certificate("ca"))) {
+                ApiProbe api = ApiProbe.administrator(lines.apiserverUrl(), pki, limit)) {
             List<Supplier<ComponentHealth>> checks = new ArrayList<>();
             List<String> members = lines.etcdEndpoints();
             for (int i = 0; i < members.size(); i++) {
@@ -82,10 +82,10 @@ public final class HealthCheck {
     }
 
     private ComponentHealth etcd(String name, String url) {
-        try (ApiProbe member = EtcdProbe.probe(url, options.insecureEtcd() ? null : pki)) {
+        try (ApiProbe member = ApiProbe.member(url, options.insecureEtcd() ? null : pki, limit)) {
             Optional<String> version = member.get("/version");
             if (version.isEmpty()) {
-                return new ComponentHealth(name, false, NO_ANSWER, NONE, NONE, url);
+                return new ComponentHealth(name, false, member.noAnswer(), NONE, NONE, url);
             }
             boolean healthy = member.get("/health").isPresent();
             boolean leads =
@@ -105,7 +105,7 @@ public final class HealthCheck {
     private ComponentHealth apiserver(ApiProbe api) {
         String version = version(api);
         boolean ready = api.get("/readyz").isPresent();
-        String health = ready ? OK : version.equals(NONE) ? NO_ANSWER : "not ready";
+        String health = ready ? OK : version.equals(NONE) ? api.noAnswer() : "not ready";
         return new ComponentHealth(
                 "kube-apiserver", ready, health, NONE, version, lines.apiserverUrl());
     }
@@ -113,10 +113,10 @@ public final class HealthCheck {
     /** The health of a component that works only while it holds its lease. */
     private ComponentHealth elected(ApiProbe api, String name, int port) {
         String url = "https://127.0.0.1:" + port;
-        try (ApiProbe component = ApiProbe.selfSigned(url)) {
+        try (ApiProbe component = ApiProbe.selfSigned(url, limit)) {
             boolean answers = component.get("/healthz").isPresent();
             boolean leads = Readiness.leads(api, name, identity);
-            String health = !answers ? NO_ANSWER : leads ? OK : "waits for its lease";
+            String health = !answers ? component.noAnswer() : leads ? OK : "waits for its lease";
             // It comes from the same jar as the API server.
             String version = answers ? version(api) : NONE;
             return new ComponentHealth(
@@ -130,7 +130,7 @@ public final class HealthCheck {
             ready += NodeStatus.ready(node) ? 1 : 0;
         }
         return new ComponentHealth(
-                "simulated nodes",
+                NODES,
                 ready >= options.nodes(),
                 "%d of %d ready".formatted(ready, options.nodes()),
                 NONE,

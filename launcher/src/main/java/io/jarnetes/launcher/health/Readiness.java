@@ -25,6 +25,7 @@ public final class Readiness {
     private final ApiProbe api;
     private final Progress progress;
     private final Map<String, Check> open = new LinkedHashMap<>();
+    private int passed;
 
     private record Check(String detail, BooleanSupplier holds) {
         CompletableFuture<Boolean> ask() {
@@ -76,6 +77,7 @@ public final class Readiness {
                     return false;
                 }
                 progress.up(name, Objects.requireNonNull(open.remove(name)).detail());
+                passed++;
             }
         }
         return true;
@@ -104,6 +106,11 @@ public final class Readiness {
         } catch (ExecutionException e) {
             throw new IllegalStateException("a check of readiness has failed", e.getCause());
         }
+    }
+
+    /** How many checks have passed. */
+    public int passed() {
+        return passed;
     }
 
     /** The components that aren't ready, for the message after a time-out. */

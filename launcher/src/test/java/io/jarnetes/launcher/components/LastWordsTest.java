@@ -1,5 +1,8 @@
 package io.jarnetes.launcher.components;
 
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Invocation;
@@ -37,19 +40,43 @@ class LastWordsTest {
         assertThat(LastWords.message("{half a line")).isEqualTo("{half a line");
     }
 
+    private static String of(String output) throws IOException {
+        try (LastWords words = new LastWords(OutputStream.nullOutputStream())) {
+            words.write(output.getBytes(StandardCharsets.UTF_8));
+            return words.text();
+        }
+    }
+
     @Test
     void theLastErrorIsPreferredToLaterLines() throws IOException {
-        Path log = Files.writeString(dir.resolve("a.log"), "first\nlast\n\n");
-        assertThat(LastWords.of(log, 0)).isEqualTo("last");
-        Files.writeString(
-                log,
-                "{\"level\":\"error\",\"msg\":\"it cannot go on\",\"error\":\"disk full\"}\n"
-                        + "{\"level\":\"info\",\"msg\":\"closed\"}\n");
-        assertThat(LastWords.of(log, 0)).isEqualTo("it cannot go on: disk full");
-        Files.writeString(log, "E1127 1 1 a.go:1] \"lost\"\nI1127 1 1 a.go:1] \"bye\"\n");
-        assertThat(LastWords.of(log, 0)).isEqualTo("\"lost\"");
-        assertThat(LastWords.of(dir.resolve("none.log"), 0)).isEmpty();
-        assertThat(LastWords.of(Files.createFile(dir.resolve("empty.log")), 0)).isEmpty();
+        assertThat(of("first\nlast\n\n")).isEqualTo("last");
+        assertThat(
+                        of(
+                                """
+                                {"level":"error","msg":"it cannot go on","error":"disk full"}
+                                {"level":"info","msg":"closed"}
+                                """))
+                .isEqualTo("it cannot go on: disk full");
+        assertThat(of("E1127 1 1 a.go:1] \"lost\"\nI1127 1 1 a.go:1] \"bye\"\n"))
+                .isEqualTo("\"lost\"");
+        assertThat(of("")).isEmpty();
+        assertThat(of("x".repeat(100_000))).hasSize(16_384);
+    }
+
+    @Test
+    void theFatalErrorIsPreferredToThoseOfTheShutdown() throws IOException {
+        assertThat(of("E1127 1 1 a.go:1] leaderelection lost\nE1127 1 1 a.go:1] \"closed\"\n"))
+                .isEqualTo("leaderelection lost");
+    }
+
+    @Test
+    void theReasonIsKnownEvenIfTheLogCantBeWritten() throws IOException {
+        OutputStream full = OutputStream.nullOutputStream();
+        full.close();
+        LastWords words = new LastWords(full);
+        assertThatThrownBy(() -> words.write("no space\n".getBytes(StandardCharsets.UTF_8)))
+                .isInstanceOf(IOException.class);
+        assertThat(words.text()).isEqualTo("no space");
     }
 
     private String obituary(Program program) {

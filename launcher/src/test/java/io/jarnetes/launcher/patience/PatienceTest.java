@@ -1,0 +1,60 @@
+package io.jarnetes.launcher.patience;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class PatienceTest {
+
+    private long seconds;
+    private long progress;
+    private double slowdown = 1;
+    private final Patience patience =
+            new Patience(
+                    Duration.ofSeconds(10),
+                    () -> progress,
+                    () -> Duration.ofSeconds(seconds).toNanos(),
+                    () -> slowdown);
+
+    private long secondsUntilExhausted() {
+        long began = seconds;
+        while (!patience.exhausted()) {
+            seconds++;
+        }
+        return seconds - began;
+    }
+
+    @Test
+    void anIdleMachineGetsTheLimit() {
+        assertThat(secondsUntilExhausted()).isEqualTo(10);
+    }
+
+    @Test
+    void aBusyMachineGetsMore() {
+        slowdown = 8;
+        assertThat(secondsUntilExhausted()).isEqualTo(80);
+        assertThat(patience.waited()).hasSeconds(80);
+    }
+
+    @Test
+    void progressBeginsTheLimitAnew() {
+        for (; seconds < 1000; seconds++) {
+            progress = seconds / 9;
+            assertThat(patience.exhausted()).isFalse();
+        }
+        assertThat(secondsUntilExhausted()).isEqualTo(9);
+    }
+
+    @Test
+    void aSleepOfTheMachineCostsOneStep() {
+        seconds = 3600;
+        assertThat(secondsUntilExhausted()).isEqualTo(9);
+    }
+
+    @Test
+    void aNewLoadCountsBeforeTheAverageShowsIt() {
+        assertThat(Load.runnable("0.50 0.40 0.30 61/400 7720\n")).isEqualTo(61);
+        assertThat(Load.runnable("12.50 0.40 0.30 1/400 7720\n")).isEqualTo(12.5);
+    }
+}
