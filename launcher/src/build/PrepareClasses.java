@@ -8,6 +8,9 @@ import java.lang.classfile.ClassTransform;
 import java.lang.classfile.MethodModel;
 import java.net.URI;
 import java.net.URLClassLoader;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.FileVisitResult;
@@ -15,10 +18,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;
+import java.util.zip.ZipFile;
 
 /**
  * Rewrites the classes of a jar so that a program starts faster.
@@ -34,6 +42,9 @@ import java.util.Set;
  * <p>Before the first handshake with the JDK's engine, Netty tries whether it may wrap trust managers,
  * which only a JVM in FIPS mode refuses. For that it encrypts and decrypts a key, which costs the
  * first call of kubectl a tenth of a second.
+ *
+ * <p>The jar ends with a digest of its contents, as the comment of the zip file. By that the
+ * launchers know which start-up caches belong to it (see {@code hack/lib/flags}).
  *
  * <p>Run by the source launcher after shading: {@code java PrepareClasses.java SHADED JAR}. The new
  * jar replaces an older one atomically, because a control plane may be running from that: it
@@ -55,10 +66,32 @@ final class PrepareClasses {
 
     private PrepareClasses() {}
 
-    public static void main(String[] args) throws IOException {
+    public static void main(String[] args) throws IOException, NoSuchAlgorithmException {
         Path jar = Path.of(args[0]).toAbsolutePath();
         prepare(jar);
-        Files.move(jar, Path.of(args[1]), StandardCopyOption.ATOMIC_MOVE);
+        appendDigest(jar);
+        Path target = Path.of(args[1]);
+        if (Files.exists(target) && Files.mismatch(jar, target) == -1) {
+            // The caches stay, and a JVM may refuse them if the jar has another date.
+            Files.delete(jar);
+        } else {
+            Files.move(jar, target, StandardCopyOption.ATOMIC_MOVE);
+        }
+    }
+
+    private static void appendDigest(Path jar) throws IOException, NoSuchAlgorithmException {
+        byte[] bytes = Files.readAllBytes(jar);
+        ByteBuffer zip = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+        if (zip.getInt(bytes.length - ZipFile.ENDHDR) != ZipFile.ENDSIG) {
+            throw new IllegalStateException(jar + " has a comment already");
+        }
+        byte[] digest = MessageDigest.getInstance("SHA-256").digest(bytes);
+        byte[] comment =
+                ("sha256:" + HexFormat.of().formatHex(digest)).getBytes(StandardCharsets.US_ASCII);
+        // The end record's last field is the length of the comment.
+        zip.putShort(bytes.length - Short.BYTES, (short) comment.length);
+        Files.write(jar, bytes);
+        Files.write(jar, comment, StandardOpenOption.APPEND);
     }
 
     private static void prepare(Path jar) throws IOException {

@@ -76,8 +76,10 @@ final class UpRehearsal {
                 EtcdctlRehearsal.play(endpoint.group(), certificates, nowhere, nowhere);
             }
             System.out.println("rehearsed");
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
             System.err.println("rehearsal: " + Sentence.of(e));
+            // Nobody should wait for a rehearsal that has failed, or for its cache.
+            Runtime.getRuntime().halt(1);
         }
     }
 
@@ -118,10 +120,13 @@ final class UpRehearsal {
         }
     }
 
-    /** Waits without a limit: {@code hack/lib/train} gives up on a run that takes too long. */
+    /**
+     * Waits without a limit: {@code hack/lib/train} gives up on a run that has become idle. The
+     * pauses grow, so that a long wait doesn't look like work.
+     */
     private static void await(BooleanSupplier condition) {
-        while (!condition.getAsBoolean()) {
-            LockSupport.parkNanos(LOOK_NANOS);
+        for (long pause = LOOK_NANOS; !condition.getAsBoolean(); pause += pause / 100) {
+            LockSupport.parkNanos(pause);
         }
     }
 }

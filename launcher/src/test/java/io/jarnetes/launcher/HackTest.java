@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -115,54 +114,45 @@ class HackTest {
         Files.setPosixFilePermissions(hidden, PosixFilePermissions.fromString("rwx------"));
     }
 
-    /** From an older cache, the runtime would take the classes of an older jar. */
+    /** As after {@code cp -p}, or after unpacking an older version over the sources. */
     @Test
-    void aCacheThatIsOlderThanTheJarIsNotUsed() throws IOException {
-        Path jar = Files.writeString(dir.resolve("j.jar"), "jar");
-        Path cache = Files.writeString(dir.resolve("j.aot"), "cache");
-        String flags =
-                "top=%s/.. JARNETES_JAR=%s; . %s/lib/build; flags_for up; printf '%%s ' ${flags[@]}"
-                        .formatted(HACK, jar, HACK);
-        FileTime built = FileTime.from(Instant.parse("2026-01-01T00:00:00Z"));
-        Files.setLastModifiedTime(jar, built);
-        Files.setLastModifiedTime(cache, FileTime.from(built.toInstant().plusSeconds(1)));
-        assertThat(tools.ok(flags)).contains("-XX:AOTCache=" + cache);
-        Files.setLastModifiedTime(cache, FileTime.from(built.toInstant().minusSeconds(1)));
-        assertThat(tools.ok(flags)).doesNotContain("AOTCache").contains("-XX:+UseSerialGC");
-        Files.delete(cache);
-        assertThat(tools.ok(flags)).doesNotContain("AOTCache");
+    void aChangedSourceIsBuiltWhateverItsDate() throws IOException {
+        Path source = Files.createDirectories(dir.resolve("m/src/main")).resolve("A.java");
+        Path classes = dir.resolve("m/target/classes");
+        String build =
+                """
+                top=%s; . %s/lib/build
+                need_maven() { :; }
+                maven() { echo jar > "$jar"; }
+                build_jar\
+                """
+                        .formatted(dir, HACK);
+        Files.writeString(source, "one");
+        assertThat(tools.ok(build)).contains("building for the first time");
+        Files.createDirectories(classes);
+        Files.setLastModifiedTime(source, FileTime.fromMillis(20_000));
+        assertThat(tools.ok(build)).isEmpty();
+        Files.writeString(source, "two");
+        Files.setLastModifiedTime(source, FileTime.fromMillis(10_000));
+        assertThat(tools.ok(build)).contains("the sources have changed");
+        assertThat(classes).doesNotExist();
+        Files.delete(source);
+        assertThat(tools.ok(build)).contains("the sources have changed");
     }
 
-    /** {@code hack/run} trains the cache of kube-apiserver only when that program is called. */
     @Test
-    void theCacheOfUpStandsInForOneThatIsMissingOrOld() throws IOException {
-        Path jar = Files.writeString(dir.resolve("j.jar"), "jar");
-        Path shared = Files.writeString(dir.resolve("j.aot"), "cache");
-        String flags =
-                "JARNETES_JAR=%s; . %s/lib/flags; flags_for kube-apiserver; printf '%%s ' ${flags[@]}"
-                        .formatted(jar, HACK);
-        Instant built = Instant.parse("2026-01-01T00:00:00Z");
-        Files.setLastModifiedTime(jar, FileTime.from(built));
-        Files.setLastModifiedTime(shared, FileTime.from(built.plusSeconds(1)));
-        assertThat(tools.ok(flags)).contains("-XX:AOTCache=" + shared);
-        Path own = Files.writeString(dir.resolve("j-apiserver.aot"), "cache");
-        Files.setLastModifiedTime(own, FileTime.from(built.minusSeconds(1)));
-        assertThat(tools.ok(flags)).contains("-XX:AOTCache=" + shared);
-        Files.setLastModifiedTime(own, FileTime.from(built.plusSeconds(1)));
-        assertThat(tools.ok(flags)).contains("-XX:AOTCache=" + own);
-    }
-
-    /**
-     * This happens when a folder is used on another kind of machine, or after an update of Java.
-     */
-    @Test
-    void aCacheThatTheRuntimeRefusesIsIgnoredSilently() throws IOException {
-        Path jar = Files.copy(Path.of("target", "jarnetes.jar"), dir.resolve("j.jar"));
-        Files.writeString(dir.resolve("j.aot"), "made elsewhere");
-        String run =
-                "top=%s/.. JARNETES_JAR=%s; . %s/lib/java; find_java; . %s/lib/build; run_jar j version 2>&1"
-                        .formatted(HACK, jar, HACK, HACK);
-        assertThat(tools.ok(run)).startsWith("jarnetes ").hasLineCount(1);
+    void aFailedBuildShowsItsErrors() {
+        String build =
+                """
+                top=%s; . %s/lib/build
+                need_maven() { :; }
+                maven() { printf '%%s\\n' '[INFO] Building base 1 [2/18]' '[INFO] x' '[ERROR] A.java'; false; }
+                build_jar\
+                """;
+        Tools.Result result = tools.run(build.formatted(dir, HACK));
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.output())
+                .contains("module 2 of 18: base\n[ERROR] A.java\njarnetes: the build has failed");
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.jarnetes.testing;
 
-import java.nio.file.Files;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,13 +33,15 @@ record ServerRuntime(Path java, Path jar) {
                     "-XX:NewSize=40m",
                     "-XX:SurvivorRatio=4");
 
+    private static final int MARK_BYTES = 128;
+
     /** The beginning of every command line, up to the jar. */
     List<String> command() {
         List<String> words = new ArrayList<>();
         words.add(java.toString());
         words.addAll(FLAGS);
-        Path cache = jar.resolveSibling(String.valueOf(jar.getFileName()).replace(".jar", ".aot"));
-        if (Files.exists(cache) && !newer(jar, cache)) {
+        Path cache = jar.resolveSibling(String.valueOf(jar.getFileName()).replaceFirst("(\\.jar)?$", ".aot"));
+        if (belongsToJar(cache)) {
             words.add("-XX:AOTCache=" + cache);
             // Suppresses the warning if another Java refuses the cache.
             words.addAll(List.of("-Xlog:disable", "-Xlog:all=error,aot*=off:stderr"));
@@ -46,7 +50,27 @@ record ServerRuntime(Path java, Path jar) {
         return words;
     }
 
-    private static boolean newer(Path file, Path other) {
-        return file.toFile().lastModified() > other.toFile().lastModified();
+    /**
+     * The JVM would run the classes in the cache of any other jar. A jar ends with a digest of its
+     * contents, and a cache with the last bytes of its jar; {@code hack/lib/flags} has the same
+     * check.
+     */
+    private boolean belongsToJar(Path cache) {
+        try {
+            String mark = mark(jar);
+            return mark.contains("sha256:") && mark.equals(mark(cache));
+        } catch (IOException e) {
+            // There is no cache, or none that can be read. The start only takes longer.
+            return false;
+        }
+    }
+
+    private static String mark(Path file) throws IOException {
+        try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
+            byte[] mark = new byte[MARK_BYTES];
+            in.seek(Math.max(0, in.length() - MARK_BYTES));
+            in.readFully(mark);
+            return new String(mark, StandardCharsets.ISO_8859_1);
+        }
     }
 }

@@ -139,16 +139,19 @@ class RuntimeFinderTest {
     }
 
     @Test
-    void aStartUpCacheIsUsedUnlessTheJarIsNewer() throws IOException {
-        Path jar = file("jarnetes.jar");
+    void aStartUpCacheIsUsedOnlyWithItsJarWhateverTheDates() throws IOException {
+        String contents = "classes ".repeat(20) + "sha256:";
+        Path jar = Files.writeString(root.resolve("jarnetes.jar"), contents + "1");
         ServerRuntime runtime = new ServerRuntime(Path.of("java"), jar);
         assertThat(runtime.command())
                 .startsWith("java", "-XX:+UseSerialGC")
                 .endsWith("-jar", jar.toString())
                 .noneMatch(word -> word.startsWith("-XX:AOTCache="));
-        Path cache = file("jarnetes.aot");
+        Path cache = Files.writeString(root.resolve("jarnetes.aot"), "cache" + contents + "1");
+        Files.setLastModifiedTime(cache, FileTime.fromMillis(20_000));
         assertThat(runtime.command()).contains("-XX:AOTCache=" + cache);
-        assertThat(cache.toFile().setLastModified(jar.toFile().lastModified() - 10_000)).isTrue();
+        Files.writeString(jar, contents + "2");
+        Files.setLastModifiedTime(jar, FileTime.fromMillis(10_000));
         assertThat(runtime.command()).doesNotContain("-XX:AOTCache=" + cache);
     }
 
