@@ -28,8 +28,11 @@ public final class JarnetesCluster implements AutoCloseable {
      */
     public static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    private static final Duration START_LIMIT = Duration.ofMinutes(4);
-    private static final Duration COMMAND_LIMIT = Duration.ofMinutes(1);
+    /**
+     * How long the control plane may print nothing. It says when its own time runs out, which
+     * depends on its progress and on the machine's load, so this limit is only for one that hangs.
+     */
+    private static final Duration SILENCE_LIMIT = Duration.ofMinutes(12);
 
     /** The snapshot that every cluster starts with. */
     private static final String START = "start";
@@ -70,9 +73,9 @@ public final class JarnetesCluster implements AutoCloseable {
         List<String> command = new ArrayList<>(runtime.command());
         command.addAll(settings.command(dir.toString()));
         Clients.loadClasses();
-        JarnetesCluster cluster = connect(dir, ServerProcess.start(command, START_LIMIT));
+        JarnetesCluster cluster = connect(dir, ServerProcess.start(command, SILENCE_LIMIT));
         try {
-            cluster.server.awaitReady(START_LIMIT);
+            cluster.server.awaitReady(SILENCE_LIMIT);
             settings.load().forEach(location -> Manifests.load(cluster.client, location, PATIENCE));
             cluster.save(START);
             return cluster;
@@ -106,7 +109,7 @@ public final class JarnetesCluster implements AutoCloseable {
     public Path kubeconfig() {
         // Older clients need an RSA key, which takes too long to make for every cluster.
         if (!closed) {
-            server.command("kubeconfig", COMMAND_LIMIT);
+            server.command("kubeconfig", SILENCE_LIMIT);
         }
         return kubeconfig;
     }
@@ -155,7 +158,7 @@ public final class JarnetesCluster implements AutoCloseable {
 
     /** Restores all objects to a state that {@link #save} has kept. */
     public void reset(String snapshot) {
-        server.command("reset " + checked(snapshot), COMMAND_LIMIT);
+        server.command("reset " + checked(snapshot), SILENCE_LIMIT);
     }
 
     /**
@@ -163,7 +166,7 @@ public final class JarnetesCluster implements AutoCloseable {
      * moment.
      */
     public void save(String snapshot) {
-        server.command("save " + checked(snapshot), COMMAND_LIMIT);
+        server.command("save " + checked(snapshot), SILENCE_LIMIT);
     }
 
     /**
@@ -180,7 +183,7 @@ public final class JarnetesCluster implements AutoCloseable {
         if (by.isNegative() || by.isZero()) {
             throw new IllegalArgumentException("time only moves forward, not by " + by);
         }
-        server.command("advance " + by, COMMAND_LIMIT);
+        server.command("advance " + by, SILENCE_LIMIT);
     }
 
     private static String checked(String name) {

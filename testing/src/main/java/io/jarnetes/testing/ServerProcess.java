@@ -20,7 +20,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class ServerProcess implements AutoCloseable {
 
-    private static final Duration STOP_LIMIT = Duration.ofSeconds(20);
+    /** The control plane limits its stop itself, and a kill would leave its data behind. */
+    private static final Duration STOP_LIMIT = Duration.ofMinutes(3);
 
     private static final String READY = "ready in ";
 
@@ -107,16 +108,19 @@ final class ServerProcess implements AutoCloseable {
     /** Marks the end of the output: no line of it contains a line feed. */
     private static final String END = "\n";
 
-    /** Waits for a line that begins with one of these two words. */
+    /**
+     * Waits for a line that begins with one of these two words.
+     *
+     * @param limit for each line: a start that reports its progress may take any time
+     */
     private String await(String beginning, String other, Duration limit) {
-        long end = System.nanoTime() + limit.toNanos();
         try {
             while (true) {
-                String line = lines.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+                String line = lines.poll(limit.toNanos(), TimeUnit.NANOSECONDS);
                 if (line == null) {
                     throw new JarnetesException(
-                            "the control plane didn't answer within %d s; its last output:%n%s"
-                                    .formatted(limit.toSeconds(), lastLines()));
+                            "time ran out waiting for \"%s\": the control plane has printed nothing for %d s; its last output:%n%s"
+                                    .formatted(beginning.strip(), limit.toSeconds(), lastLines()));
                 }
                 if (line.equals(END)) {
                     lines.add(END);

@@ -62,6 +62,15 @@ class ServerProcessTest {
     }
 
     @Test
+    void silenceIsReportedWithWhatWasAwaited() {
+        try (ServerProcess server = shell("echo waiting for etcd; exec cat")) {
+            assertThatThrownBy(() -> server.awaitReady(Duration.ofMillis(1)))
+                    .hasMessageStartingWith("time ran out waiting for \"ready in\": ")
+                    .hasMessageEndingWith("\n  waiting for etcd");
+        }
+    }
+
+    @Test
     void aMissingProgramIsReported() {
         assertThatThrownBy(() -> ServerProcess.start(List.of("/no/java"), LIMIT))
                 .isInstanceOf(JarnetesException.class)

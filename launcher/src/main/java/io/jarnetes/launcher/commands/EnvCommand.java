@@ -47,14 +47,22 @@ public final class EnvCommand extends OwnCommand {
             text = ready(dir);
         }
         if (text.isEmpty()) {
-            throw new UserException(
-                    DirectoryLock.isHeld(dir)
-                            ? "the control plane on %s isn't ready yet; --wait 60 waits for it"
-                                    .formatted(dir)
-                            : DataDirectory.nothingRuns(dir));
+            throw new UserException(notReady(dir));
         }
         invocation.out().print(text.get());
         return 0;
+    }
+
+    private String notReady(Path dir) {
+        if (!DirectoryLock.isHeld(dir)) {
+            return DataDirectory.nothingRuns(dir);
+        }
+        return "the control plane on %s isn't ready yet; %s"
+                .formatted(
+                        dir,
+                        wait.get() > 0
+                                ? "time ran out, but it goes on starting: try a longer --wait"
+                                : "--wait 60 waits for it");
     }
 
     private static Optional<String> ready(Path dir) {

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.commands;
 
+import java.time.Duration;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.FlagException;
 import io.jarnetes.base.flags.Flags;
@@ -46,6 +47,11 @@ public final class OwnFlags {
     public Flag<Boolean> bool(String name, boolean initial, String usage) {
         wanted.put("--" + name, "must be true or false");
         return flags.bool(name, initial, usage);
+    }
+
+    public Flag<Duration> duration(String name, Duration initial, String usage) {
+        wanted.put("--" + name, "must be a duration, such as 30s");
+        return flags.duration(name, initial, usage);
     }
 
     /** A flag for seconds, which may have a fraction. */

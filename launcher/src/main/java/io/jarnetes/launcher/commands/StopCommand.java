@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.commands;
 
+import io.jarnetes.launcher.patience.Patience;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.launcher.directory.DirectoryLock;
@@ -30,7 +31,8 @@ public final class StopCommand extends OwnCommand {
     /** How long a control plane that is just starting may take to write down its process ID. */
     private static final Duration START_LIMIT = Duration.ofSeconds(2);
 
-    private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
+    /** Longer than the control plane itself waits for its components. */
+    private static final Duration STOP_LIMIT = Duration.ofSeconds(45);
 
     private final Flag<String> dataDir = flags.dataDir("The directory given to `up`.");
 
@@ -54,10 +56,11 @@ public final class StopCommand extends OwnCommand {
                         "process %d, which runs the control plane on %s, belongs to another user"
                                 .formatted(pid, dir));
             }
-            if (!released(dir, STOP_LIMIT)) {
+            Patience patience = new Patience(STOP_LIMIT);
+            if (!released(dir, patience)) {
                 throw new UserException(
-                        "process %d still runs after %d s; `kill -9 %d` ends it, and no data is lost"
-                                .formatted(pid, STOP_LIMIT.toSeconds(), pid));
+                        "time ran out: process %d still runs after %d s; `kill -9 %d` ends it, and no data is lost"
+                                .formatted(pid, patience.waited().toSeconds(), pid));
             }
         }
         invocation.out().println("stopped the control plane on " + dir);
@@ -66,14 +69,14 @@ public final class StopCommand extends OwnCommand {
 
     /** The process that holds the directory; empty if it has ended meanwhile. */
     private static Optional<ProcessHandle> process(Path dir) {
-        long end = System.nanoTime() + START_LIMIT.toNanos();
+        Patience patience = new Patience(START_LIMIT);
         while (DirectoryLock.isHeld(dir)) {
             ProcessId id = Remembered.read(dir).process();
             Optional<ProcessHandle> process = id.handle().filter(ProcessHandle::isAlive);
             if (process.isPresent()) {
                 return process;
             }
-            if (System.nanoTime() > end) {
+            if (patience.exhausted()) {
                 throw new UserException(
                         id.elsewhere()
                                 ? "the control plane on %s runs in a container: stop the container"
@@ -86,10 +89,9 @@ public final class StopCommand extends OwnCommand {
         return Optional.empty();
     }
 
-    private static boolean released(Path dir, Duration limit) {
-        long end = System.nanoTime() + limit.toNanos();
+    private static boolean released(Path dir, Patience patience) {
         while (DirectoryLock.isHeld(dir)) {
-            if (System.nanoTime() > end) {
+            if (patience.exhausted()) {
                 return false;
             }
             LockSupport.parkNanos(LOOK_NANOS);

@@ -1,5 +1,7 @@
 package io.jarnetes.launcher.directory;
 
+import io.jarnetes.launcher.patience.Patience;
+import java.time.Duration;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
@@ -25,10 +27,10 @@ public final class DirectoryLock implements AutoCloseable {
     private static final long HELD = 0;
     private static final long READY = 1;
 
-    /**
-     * Retries are needed because a process that only checks the lock also holds it for some
-     * microseconds.
-     */
+    /** A process that only checks the lock also holds it, until it gets a processor again. */
+    private static final Duration CHECK_LIMIT = Duration.ofSeconds(5);
+
+    /** A control plane that has just been killed holds the lock for a moment longer. */
     private static final int TRIES = 20;
 
     private static final long RETRY_NANOS = 5_000_000;
@@ -47,7 +49,8 @@ public final class DirectoryLock implements AutoCloseable {
                         StandardOpenOption.CREATE,
                         StandardOpenOption.READ,
                         StandardOpenOption.WRITE);
-        for (int i = 0; i < TRIES; i++) {
+        Patience patience = new Patience(CHECK_LIMIT);
+        for (int i = 0; i < TRIES || (isOnlyChecked(channel) && !patience.exhausted()); i++) {
             if (tryLock(channel, HELD, false) != null) {
                 return Optional.of(new DirectoryLock(channel));
             }
@@ -55,6 +58,12 @@ public final class DirectoryLock implements AutoCloseable {
         }
         channel.close();
         return Optional.empty();
+    }
+
+    private static boolean isOnlyChecked(FileChannel channel) throws IOException {
+        try (FileLock shared = tryLock(channel, HELD, true)) {
+            return shared != null;
+        }
     }
 
     /** Marks the control plane as ready. */

@@ -191,7 +191,7 @@ public final class RegistryCommand extends OwnCommand {
         String where = String.join(",", endpoints);
         return error.startsWith("etcdserver: ")
                 ? "etcd at %s answers: %s".formatted(where, error)
-                : "no etcd answers at %s (%s): check that it is running, and that --endpoints, --cacert, --cert and --key are right"
+                : "no etcd answers at %s (%s): check that it is running, and that --endpoints, --cacert, --cert and --key are right; if it is only slow, raise --command-timeout"
                         .formatted(where, error);
     }
 }

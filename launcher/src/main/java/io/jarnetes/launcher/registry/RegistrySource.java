@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.registry;
 
+import io.jarnetes.launcher.patience.Load;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
@@ -36,8 +37,12 @@ final class RegistrySource {
     private static final String KEYS = "encryption-config.yaml";
 
     private static final String VARIABLES = "ETCDCTL_";
-    private static final Duration DIAL = Duration.ofSeconds(2);
-    private static final Duration SILENCE = Duration.ofSeconds(6);
+
+    /** How long an etcd elsewhere may take to answer; the same as etcdctl's limit. */
+    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
+
+    /** The control plane of a data directory is known to run, so it is only slow. */
+    private static final Duration LOCAL_ANSWER_LIMIT = Duration.ofSeconds(30);
 
     private final Flag<String> dataDir;
     private final Flag<List<String>> endpoints;
@@ -48,6 +53,7 @@ final class RegistrySource {
     private final Flag<String> user;
     private final Flag<String> password;
     private final Flag<String> encryption;
+    private final Flag<Duration> timeout;
 
     RegistrySource(OwnFlags flags) {
         dataDir = flags.dataDir("The directory given to `up`.");
@@ -66,6 +72,12 @@ final class RegistrySource {
                 flags.bool("insecure-skip-tls-verify", false, "Accept any certificate from etcd.");
         user = flags.string("user", "", "A user of etcd, as NAME:PASSWORD.");
         password = flags.string("password", "", "The password of --user.");
+        timeout =
+                flags.duration(
+                        "command-timeout",
+                        Duration.ZERO,
+                        "How long to wait for each answer of etcd; without it 5s, or 30s for a data"
+                                + " directory, and longer on a busy machine.");
         encryption =
                 flags.string(
                         ENCRYPTION,
@@ -93,6 +105,9 @@ final class RegistrySource {
     }
 
     Source find(Map<String, String> env) {
+        if (timeout.changed() && !timeout.get().isPositive()) {
+            throw new UserException("--command-timeout must be longer than 0s");
+        }
         String named = env.getOrDefault(VARIABLES + "ENDPOINTS", "");
         if (!endpoints.get().isEmpty() || !dataDir.changed() && !named.isEmpty()) {
             return elsewhere(
@@ -169,10 +184,17 @@ final class RegistrySource {
         return flag.changed() ? flag.get() : env.getOrDefault(variable, "");
     }
 
+    /**
+     * @param env null for the etcd of a data directory, to which etcdctl's variables don't apply
+     */
     private ClientConfig config(
             List<String> urls, @Nullable Security security, @Nullable Map<String, String> env) {
+        Duration limit =
+                timeout.changed()
+                        ? timeout.get()
+                        : Load.stretch(env == null ? LOCAL_ANSWER_LIMIT : ANSWER_LIMIT);
         return new ClientConfig(
-                urls, DIAL, DIAL, SILENCE, 0, 0, security, env == null ? null : login(env));
+                urls, limit, limit, limit, 0, 0, security, env == null ? null : login(env));
     }
 
     private ClientConfig.@Nullable Login login(Map<String, String> env) {

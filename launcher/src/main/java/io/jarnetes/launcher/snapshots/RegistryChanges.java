@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.snapshots;
 
+import io.jarnetes.launcher.patience.Patience;
 import io.jarnetes.etcd.client.EtcdException;
 import io.jarnetes.etcd.client.WatchListener;
 import io.jarnetes.launcher.text.UserException;
@@ -45,19 +46,19 @@ final class RegistryChanges implements WatchListener {
      * revision have been received.
      *
      * @param ask requests a progress notification from etcd
-     * @param limit the longest time to wait for that revision
+     * @param limit the longest time without a change on the way to that revision
      * @return false as soon as there is a write after the revision
      */
     boolean quietAfter(long revision, long asked, Runnable ask, Duration limit) {
         lock.lock();
         try {
-            long end = System.nanoTime() + limit.toNanos();
+            Patience patience = new Patience(limit, () -> delivered);
             while (delivered < revision && failure == null) {
                 ask.run();
-                if (heard.awaitNanos(ASK_NANOS) <= 0 && System.nanoTime() > end) {
+                if (heard.awaitNanos(ASK_NANOS) <= 0 && patience.exhausted()) {
                     throw new UserException(
                             "etcd didn't report its latest changes within %d s; see its logs"
-                                    .formatted(limit.toSeconds()));
+                                    .formatted(patience.waited().toSeconds()));
                 }
             }
             // If etcd took long to answer, the machine is busy, and controllers need longer to
@@ -85,13 +86,13 @@ final class RegistryChanges implements WatchListener {
         awaited.addAll(keys);
     }
 
-    /** Waits until all expected keys have been written. Keys that miss the limit are given up. */
+    /** Waits until all expected keys have been written. Gives up if none comes within the limit. */
     void awaitExpected(Duration limit) {
         lock.lock();
         try {
-            long left = limit.toNanos();
-            while (!awaited.isEmpty() && failure == null && left > 0) {
-                left = heard.awaitNanos(left);
+            Patience patience = new Patience(limit, awaited::size);
+            while (!awaited.isEmpty() && failure == null && !patience.exhausted()) {
+                heard.awaitNanos(ASK_NANOS);
             }
             awaited.clear();
         } catch (InterruptedException e) {

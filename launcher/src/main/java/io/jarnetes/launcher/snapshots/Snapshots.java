@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.snapshots;
 
+import io.jarnetes.launcher.patience.Patience;
 import io.jarnetes.controllermanager.ControllerManager;
 import io.jarnetes.etcd.client.ClientTls;
 import io.jarnetes.etcd.client.EtcdClient;
@@ -103,9 +104,8 @@ public final class Snapshots implements AutoCloseable {
      * afterwards.
      */
     public synchronized void save(String name) {
-        long end = System.nanoTime() + LIMIT.toNanos();
         changes.awaitExpected(ACCOUNTS_LIMIT);
-        OpResult.Range now = quietState(end);
+        OpResult.Range now = quietState(new Patience(LIMIT));
         saved.put(name, new Snapshot(now.kvs(), ObjectIds.in(now.kvs()), now.header().revision()));
     }
 
@@ -126,7 +126,7 @@ public final class Snapshots implements AutoCloseable {
                                             : "the saved ones are "
                                                     + String.join(", ", saved.keySet())));
         }
-        long end = System.nanoTime() + LIMIT.toNanos();
+        Patience patience = new Patience(LIMIT);
         Comebacks comebacks = new Comebacks();
         boolean quiet = true;
         while (true) {
@@ -136,9 +136,9 @@ public final class Snapshots implements AutoCloseable {
             if (operations.isEmpty() && quiet) {
                 return;
             }
-            requireBefore(end);
+            requireTime(patience);
             if (comebacks.persistent(Restoration.keys(operations))) {
-                quietState(end);
+                quietState(patience);
                 return;
             }
             long revision = now.header().revision();
@@ -156,14 +156,14 @@ public final class Snapshots implements AutoCloseable {
     }
 
     /** Waits until nobody has written for a moment, and returns the state. */
-    private OpResult.Range quietState(long end) {
+    private OpResult.Range quietState(Patience patience) {
         while (true) {
             long asked = System.nanoTime();
             OpResult.Range now = read(Restoration.PREFIX);
             if (quietAfter(now.header().revision(), asked)) {
                 return now;
             }
-            requireBefore(end);
+            requireTime(patience);
         }
     }
 
@@ -171,11 +171,11 @@ public final class Snapshots implements AutoCloseable {
         return changes.quietAfter(revision, asked, watch::requestProgress, LIMIT);
     }
 
-    private void requireBefore(long end) {
-        if (System.nanoTime() > end) {
+    private void requireTime(Patience patience) {
+        if (patience.exhausted()) {
             throw new UserException(
                     "a client has kept writing objects for %d s, most recently %s; stop it first"
-                            .formatted(LIMIT.toSeconds(), changes.lastKey()));
+                            .formatted(patience.waited().toSeconds(), changes.lastKey()));
         }
     }
 

@@ -35,12 +35,12 @@ class RegistryRefusalTest {
     void noEtcdAnswers() throws Exception {
         String endpoint = "http://127.0.0.1:" + TestPorts.take(1).getFirst();
         assertThatThrownBy(
-                        () -> Commands.run(new RegistryCommand(), "ls", "--endpoints=" + endpoint))
+                        () -> Commands.run(new RegistryCommand(), "ls", "--endpoints=" + endpoint, "--command-timeout=200ms"))
                 .hasMessageMatching(
                         "no etcd answers at "
                                 + endpoint
                                 + " \\(.*\\): check that it is running, and that --endpoints,"
-                                + " --cacert, --cert and --key are right");
+                                + " --cacert, --cert and --key are right; if it is only slow, raise --command-timeout");
     }
 
     @ParameterizedTest

@@ -30,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  * etcdctl. All methods throw {@link ClientException} with the cluster's error.
  */
 public final class KeyReader implements AutoCloseable {
-    /** The time-out for a response; the same as etcdctl's. */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
-
     /** How many keys one request reads. */
     private static final int PAGE = 500;
 
@@ -45,6 +42,7 @@ public final class KeyReader implements AutoCloseable {
     private static final long CATCH_UP_NANOS = 300_000_000;
 
     private final Client client;
+    private final Duration patience;
 
     /**
      * A key after one write.
@@ -80,7 +78,9 @@ public final class KeyReader implements AutoCloseable {
      */
     public record State(long revision, @Nullable Written found) {}
 
+    /** The configuration's dial time-out is also the time-out for each response. */
     public KeyReader(ClientConfig config) {
+        patience = config.dialTimeout();
         // Don't log retries; the last failure is thrown.
         client = new Client(config, new ClientLog(OutputStream.nullOutputStream(), false, ""));
     }
@@ -119,7 +119,7 @@ public final class KeyReader implements AutoCloseable {
     }
 
     private RangeResponse range(RangeRequest.Builder request) {
-        return client.call(Methods.range(), request.build(), Deadline.in(PATIENCE));
+        return client.call(Methods.range(), request.build(), Deadline.in(patience));
     }
 
     /**
@@ -194,8 +194,8 @@ public final class KeyReader implements AutoCloseable {
      * Repeats progress requests, because a watch gets a report only if it asks after it has caught
      * up.
      */
-    private static void requestProgress(Watch watch) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+    private void requestProgress(Watch watch) {
+        long end = System.nanoTime() + patience.toNanos();
         while (!Thread.interrupted()) {
             try {
                 watch.requestProgress();
