@@ -1,7 +1,6 @@
 package io.jarnetes.launcher;
 
 import io.jarnetes.pki.PkiDirectory;
-import io.jarnetes.pki.PkiOptions;
 import io.jarnetes.pki.Profiles;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -13,13 +12,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class AdministratorKey implements AutoCloseable {
 
-    private final PkiDirectory pki;
-    private final PkiOptions options;
+    private final Credentials credentials;
     private @Nullable CompletableFuture<Void> replaced;
 
-    AdministratorKey(PkiDirectory pki, PkiOptions options) {
-        this.pki = pki;
-        this.options = options;
+    AdministratorKey(Credentials credentials) {
+        this.credentials = credentials;
     }
 
     /**
@@ -42,8 +39,10 @@ final class AdministratorKey implements AutoCloseable {
     }
 
     private void renew() {
+        PkiDirectory pki = credentials.pki();
         if (!pki.suitsEveryClient(Profiles.admin())) {
-            pki.renew(options, List.of(Profiles.admin()), false);
+            pki.renew(credentials.pkiOptions(), List.of(Profiles.admin()), false);
+            credentials.writeRemoteKubeconfig();
         }
     }
 

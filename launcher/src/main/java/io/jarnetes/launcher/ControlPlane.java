@@ -1,42 +1,33 @@
 package io.jarnetes.launcher;
 
-import io.jarnetes.launcher.components.Components;
-import io.jarnetes.launcher.directory.StatusFile;
-import io.jarnetes.launcher.patience.Patience;
-import java.lang.management.ManagementFactory;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.launcher.components.CommandLines;
 import io.jarnetes.launcher.components.Component;
+import io.jarnetes.launcher.components.Components;
 import io.jarnetes.launcher.components.EtcdMembers;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Ports;
+import io.jarnetes.launcher.directory.StatusFile;
 import io.jarnetes.launcher.health.ApiProbe;
 import io.jarnetes.launcher.health.EtcdProbe;
 import io.jarnetes.launcher.health.Readiness;
+import io.jarnetes.launcher.network.Machine;
+import io.jarnetes.launcher.patience.Patience;
 import io.jarnetes.launcher.snapshots.Snapshots;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.pki.Algorithm;
 import io.jarnetes.pki.PkiDirectory;
-import io.jarnetes.pki.PkiOptions;
-import io.jarnetes.pki.Profile;
-import io.jarnetes.pki.Profiles;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +72,7 @@ public final class ControlPlane implements AutoCloseable {
         this.options = options;
         this.progress = progress;
         this.credentials = new Credentials(options, lines);
-        this.administratorKey = new AdministratorKey(credentials.pki(), credentials.pkiOptions());
+        this.administratorKey = new AdministratorKey(credentials);
         this.components = new Components(lines.all(), this::launch, progress::notice, this::record);
     }
 
@@ -134,7 +125,7 @@ public final class ControlPlane implements AutoCloseable {
             DataDirectory directory, UpOptions options, Progress progress) {
         directory.check(options);
         Ports ports = Ports.choose(options, directory.peerPorts());
-        directory.remember(options, ports, host());
+        directory.remember(options, ports, Machine.name());
         CommandLines lines =
                 new CommandLines(options, ports, directory.path(), directory.identity());
         ControlPlane cluster = new ControlPlane(directory, lines, options, progress);
@@ -147,14 +138,6 @@ public final class ControlPlane implements AutoCloseable {
             directory.discard();
         } catch (UserException e) {
             why.addSuppressed(e);
-        }
-    }
-
-    static String host() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            return "localhost";
         }
     }
 
@@ -185,6 +168,7 @@ public final class ControlPlane implements AutoCloseable {
         components.startAll();
         if (awaitReady(stop)) {
             components.ready();
+            credentials.remoteAccess().ifPresent(progress::notice);
             directory.ready(EnvFile.text(this));
             // A temporary control plane makes the key only when its kubeconfig is asked for, so
             // that it doesn't take CPU time from the first test.

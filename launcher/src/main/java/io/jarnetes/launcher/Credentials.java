@@ -1,6 +1,8 @@
 package io.jarnetes.launcher;
 
 import io.jarnetes.launcher.components.CommandLines;
+import io.jarnetes.launcher.network.BindAddress;
+import io.jarnetes.launcher.network.Hosts;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.Algorithm;
@@ -15,16 +17,27 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The keys, certificates and kubeconfigs in a data directory. */
 final class Credentials {
 
+    private static final Duration VALIDITY = Duration.ofDays(PkiOptions.DEFAULT_DAYS);
+
     private final UpOptions options;
     private final CommandLines lines;
     private final PkiDirectory pki;
+    private final List<String> hosts;
+    private final Optional<String> remoteServer;
 
     Credentials(UpOptions options, CommandLines lines) {
+        Hosts.checkSans(options.sans());
+        BindAddress bind = BindAddress.of(options.bindAddress());
+        this.hosts =
+                Stream.concat(bind.names().stream(), options.sans().stream()).distinct().toList();
+        this.remoteServer = bind.remote().map(lines::apiserverUrl);
         this.options = options;
         this.lines = lines;
         this.pki = new PkiDirectory(lines.pki(), Clock.systemUTC(), new SecureRandom());
@@ -38,22 +51,27 @@ final class Credentials {
         return IntStream.range(0, options.nodes()).mapToObj(i -> "node-" + i).toList();
     }
 
+    /** The names and addresses that the servers' certificates need, besides the usual ones. */
+    List<String> hosts() {
+        return hosts;
+    }
+
     PkiOptions pkiOptions() {
         return new PkiOptions(
                 Algorithm.ECDSA_P256,
-                Duration.ofDays(PkiOptions.DEFAULT_DAYS),
-                List.of(),
+                VALIDITY,
+                hosts,
                 nodes(),
                 lines.apiserverUrl(),
                 lines.apiserverUrl());
     }
 
     /**
-     * Creates the missing certificates and kubeconfigs, and updates the kubeconfigs if the API
-     * server's address has changed.
+     * Creates the missing certificates and kubeconfigs, and updates those that don't fit the
+     * addresses and ports of this start.
      */
     void complete() {
-        List<Profile> profiles = Profiles.all(nodes(), List.of());
+        List<Profile> profiles = Profiles.all(nodes(), hosts);
         pki.issue(pkiOptions(), profiles);
         for (Profile profile : profiles) {
             if (pointsElsewhere(profile)) {
@@ -65,9 +83,43 @@ final class Credentials {
             pki.token(Profiles.admin());
         }
         refuseExpired();
+        lackingNames().forEach(server -> pki.addNames(server, VALIDITY));
+        writeRemoteKubeconfig();
     }
 
-    private boolean pointsElsewhere(Profile user) {
+    /** The servers whose certificates lack some of {@link #hosts}. */
+    List<Profile> lackingNames() {
+        return Stream.of(Profiles.kubeApiServer(hosts), Profiles.etcdServer(hosts))
+                .filter(server -> !hosts.isEmpty() && pki.lacksNames(server, hosts))
+                .toList();
+    }
+
+    /** Writes the administrator's kubeconfig for other machines, or deletes one that is stale. */
+    void writeRemoteKubeconfig() {
+        if (remoteServer.isPresent()) {
+            pki.writeKubeconfig(Profiles.admin(), remoteServer.get(), remoteKubeconfig());
+            return;
+        }
+        try {
+            Files.deleteIfExists(remoteKubeconfig());
+        } catch (IOException e) {
+            throw new UserException(remoteKubeconfig() + " can't be removed: " + Sentence.of(e), e);
+        }
+    }
+
+    private Path remoteKubeconfig() {
+        return pki.kubeconfig("remote");
+    }
+
+    /** How other machines connect; empty if they can't. */
+    Optional<String> remoteAccess() {
+        return remoteServer.map(server ->
+                "other machines reach %s as the administrator with a copy of %s"
+                        .formatted(server, remoteKubeconfig()));
+    }
+
+    /** Whether the user has a kubeconfig with another server than that of this start. */
+    boolean pointsElsewhere(Profile user) {
         Path kubeconfig = pki.kubeconfig(user.name());
         try {
             return Files.exists(kubeconfig)

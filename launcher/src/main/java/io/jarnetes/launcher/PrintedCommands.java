@@ -4,11 +4,11 @@ import io.jarnetes.launcher.commands.CommandName;
 import io.jarnetes.launcher.components.CommandLines;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.network.Machine;
 import io.jarnetes.launcher.text.Shell;
+import io.jarnetes.pki.Profiles;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * The output of {@code up --print-commands}: the command lines that start the same control plane as
@@ -20,20 +20,27 @@ final class PrintedCommands {
 
     /**
      * One command line for each component, in the order in which they depend on each other. If
-     * their certificates don't exist yet, the command that creates them comes first.
+     * their certificates don't exist yet, or don't fit the addresses, the command that corrects
+     * this comes first.
      */
     static List<String> of(UpOptions options, Remembered remembered, CommandName command) {
         Ports ports = Ports.plan(options, remembered.peerPorts());
         String identity =
                 remembered.identity().isEmpty()
-                        ? Remembered.newIdentity(ControlPlane.host())
+                        ? Remembered.newIdentity(Machine.name())
                         : remembered.identity();
         CommandLines lines =
                 new CommandLines(
                         options, ports, options.dataDir().toAbsolutePath().normalize(), identity);
         List<String> printed = new ArrayList<>();
+        Credentials credentials = new Credentials(options, lines);
         if (!remembered.exists()) {
-            printed.add(line(command, "pki", credentials(options, lines)));
+            printed.add(
+                    line(command, "pki", pki(credentials, lines, "init", "--out=" + lines.pki())));
+        } else if (!credentials.lackingNames().isEmpty()
+                || credentials.pointsElsewhere(Profiles.admin())) {
+            printed.add(
+                    line(command, "pki", pki(credentials, lines, "renew", lines.pki().toString())));
         }
         for (CommandLines.Line line : lines.all()) {
             printed.add(line(command, line.program(), line.args()));
@@ -41,16 +48,14 @@ final class PrintedCommands {
         return printed;
     }
 
-    private static List<String> credentials(UpOptions options, CommandLines lines) {
-        String nodes =
-                IntStream.range(0, options.nodes())
-                        .mapToObj(i -> "node-" + i)
-                        .collect(Collectors.joining(","));
-        return List.of(
-                "init",
-                "--out=" + lines.pki(),
-                "--server=" + lines.apiserverUrl(),
-                "--nodes=" + nodes);
+    private static List<String> pki(Credentials credentials, CommandLines lines, String... first) {
+        List<String> args = new ArrayList<>(List.of(first));
+        args.add("--server=" + lines.apiserverUrl());
+        args.add("--nodes=" + String.join(",", credentials.nodes()));
+        if (!credentials.hosts().isEmpty()) {
+            args.add("--san=" + String.join(",", credentials.hosts()));
+        }
+        return args;
     }
 
     private static String line(CommandName command, String program, List<String> args) {

@@ -9,6 +9,8 @@ import io.jarnetes.launcher.commands.OwnFlags;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.network.BindAddress;
+import io.jarnetes.launcher.network.Hosts;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.Terminal;
 import io.jarnetes.launcher.text.UserException;
@@ -36,8 +38,6 @@ final class UpCommand extends OwnCommand {
     private static final List<String> MEDIA_TYPES =
             List.of(UpOptions.JSON, "application/vnd.kubernetes.protobuf");
 
-    private static final List<String> ADDRESSES = List.of(UpOptions.LOOPBACK, "0.0.0.0");
-
     private final Flag<String> dataDir = flags.dataDir("Directory for all data, keys and logs.");
     private final Flag<Integer> members =
             flags.number(
@@ -53,8 +53,14 @@ final class UpCommand extends OwnCommand {
             flags.string(
                     "bind-address",
                     UpOptions.LOOPBACK,
-                    "Where the API server and etcd's client ports listen: 127.0.0.1, or 0.0.0.0 for"
-                            + " every address of this machine.");
+                    "Where the API server and etcd's client ports listen: an address of this"
+                            + " machine, or 0.0.0.0 for all of them.");
+    private final Flag<List<String>> sans =
+            flags.strings(
+                    "san",
+                    List.of(),
+                    "Additional DNS names and IP addresses for the certificates of the API server"
+                            + " and etcd; those that it listens on are included anyway.");
     private final Flag<Integer> apiserverPort =
             flags.port("apiserver-port", UpOptions.APISERVER_PORT, "The API server's port.");
     private final Flag<List<String>> clientPorts =
@@ -196,7 +202,8 @@ final class UpCommand extends OwnCommand {
      */
     private UpOptions options(Path dir, UpOptions before, boolean running) {
         oneOf(mediaType, MEDIA_TYPES);
-        oneOf(bindAddress, ADDRESSES);
+        BindAddress.of(bindAddress.get());
+        Hosts.checkSans(sans.get());
         boolean free = ephemeral.get() && !running;
         UpOptions usual = before.withMembers(chosen(members, before.members()));
         return new UpOptions(
@@ -212,7 +219,8 @@ final class UpCommand extends OwnCommand {
                 chosen(insecureEtcd, usual.insecureEtcd()),
                 chosen(mediaType, usual.storageMediaType()),
                 chosen(verbosity, usual.verbosity()),
-                usual.temporary());
+                usual.temporary(),
+                chosen(sans, usual.sans()));
     }
 
     private static List<Integer> ports(Flag<List<String>> flag, boolean free, List<Integer> usual) {

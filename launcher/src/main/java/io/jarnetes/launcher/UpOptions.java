@@ -9,8 +9,8 @@ import java.util.List;
  * @param dataDir the directory for all data
  * @param members the number of etcd's members, usually 1, 3 or 5
  * @param nodes the number of simulated nodes, which are named from node-0 on
- * @param bindAddress the address on which the API server and etcd's client ports listen, besides
- *     127.0.0.1
+ * @param bindAddress the address on which the API server and etcd's client ports listen: one of
+ *     this machine, or 0.0.0.0 for all of them
  * @param apiserverPort the port of the API server; 0 for a free one
  * @param etcdClientPorts one for each member; empty for free ones
  * @param etcdPeerPorts one for each member; empty for free ones
@@ -22,6 +22,7 @@ import java.util.List;
  * @param verbosity of the kube programs' logs
  * @param temporary whether the data can be lost: etcd doesn't sync to disk, and accepts
  *     transactions of any size, so that {@link ControlPlane#reset} needs only one
+ * @param sans more DNS names and IP addresses for the certificates of the API server and etcd
  */
 public record UpOptions(
         Path dataDir,
@@ -36,7 +37,8 @@ public record UpOptions(
         boolean insecureEtcd,
         String storageMediaType,
         int verbosity,
-        boolean temporary) {
+        boolean temporary,
+        List<String> sans) {
 
     public static final String LOOPBACK = "127.0.0.1";
     public static final String DATA_DIR = "jarnetes-data";
@@ -59,6 +61,39 @@ public record UpOptions(
     public UpOptions {
         etcdClientPorts = List.copyOf(etcdClientPorts);
         etcdPeerPorts = List.copyOf(etcdPeerPorts);
+        sans = List.copyOf(sans);
+    }
+
+    /** Options without more names for the certificates. */
+    public UpOptions(
+            Path dataDir,
+            int members,
+            int nodes,
+            String bindAddress,
+            int apiserverPort,
+            List<Integer> etcdClientPorts,
+            List<Integer> etcdPeerPorts,
+            int controllerManagerPort,
+            int schedulerPort,
+            boolean insecureEtcd,
+            String storageMediaType,
+            int verbosity,
+            boolean temporary) {
+        this(
+                dataDir,
+                members,
+                nodes,
+                bindAddress,
+                apiserverPort,
+                etcdClientPorts,
+                etcdPeerPorts,
+                controllerManagerPort,
+                schedulerPort,
+                insecureEtcd,
+                storageMediaType,
+                verbosity,
+                temporary,
+                List.of());
     }
 
     /** Options for a control plane whose data is kept. */
@@ -143,7 +178,8 @@ public record UpOptions(
                 insecureEtcd,
                 storageMediaType,
                 verbosity,
-                temporary);
+                temporary,
+                sans);
     }
 
     /**
@@ -164,7 +200,8 @@ public record UpOptions(
                 insecureEtcd,
                 storageMediaType,
                 verbosity,
-                temporary);
+                temporary,
+                sans);
     }
 
     private static List<Integer> fit(List<Integer> ports, List<Integer> usual) {
@@ -189,7 +226,8 @@ public record UpOptions(
                 true,
                 storageMediaType,
                 verbosity,
-                temporary);
+                temporary,
+                sans);
     }
 
     /**
@@ -210,6 +248,7 @@ public record UpOptions(
                 insecureEtcd,
                 storageMediaType,
                 verbosity,
-                true);
+                true,
+                sans);
     }
 }

@@ -49,11 +49,10 @@ class RestartTest {
                     new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
                 }
                 cluster.startComponent(name);
-                awaitNone(
-                        () ->
-                                HealthCheck.of(data, Remembered.read(data)).all().stream()
-                                        .filter(row -> !row.healthy())
-                                        .toList());
+                awaitNone(() ->
+                        HealthCheck.of(data, Remembered.read(data)).all().stream()
+                                .filter(row -> !row.healthy())
+                                .toList());
             }
             // This needs every one of them.
             Tools tools = Tools.of(cluster);
@@ -61,13 +60,12 @@ class RestartTest {
             tools.until("kubectl get pods", text -> text.contains("Running"));
             assertThat(cluster.failed()).isNotDone();
         }
-        awaitNone(
-                () ->
-                        Thread.getAllStackTraces().keySet().stream()
-                                .filter(thread -> !threads.contains(thread))
-                                .map(Thread::getName)
-                                .filter(name -> !name.matches(SHARED))
-                                .toList());
+        awaitNone(() ->
+                Thread.getAllStackTraces().keySet().stream()
+                        .filter(thread -> !threads.contains(thread))
+                        .map(Thread::getName)
+                        .filter(name -> !name.matches(SHARED))
+                        .toList());
         awaitNone(() -> openFiles(data));
     }
 

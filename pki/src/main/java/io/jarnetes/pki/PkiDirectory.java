@@ -62,7 +62,8 @@ public final class PkiDirectory {
 
     /**
      * Makes everything that is missing: authorities, certificates with their requests, kubeconfigs,
-     * encryption configuration. Existing files stay as they are, except that a context without a namespace gets {@code default}.
+     * encryption configuration. Existing files stay as they are, except that a context without a
+     * namespace gets {@code default}.
      *
      * @throws PkiException when a file can't be written, or a certificate has no key beside it
      */
@@ -187,13 +188,18 @@ public final class PkiDirectory {
      * @param server the URL of the API server
      */
     public void writeKubeconfig(Profile profile, String server) {
+        writeKubeconfig(profile, server, kubeconfig(profile.name()));
+    }
+
+    /** Writes a user's kubeconfig to another file, with mode 0600. */
+    public void writeKubeconfig(Profile profile, String server, Path file) {
         String name = profile.name();
         X509Certificate certificate = PemFiles.certificate(certificate(name));
         KeyPair keys = PemFiles.keys(key(name), certificate.getPublicKey());
         String user = name.equals("admin") ? "admin" : profile.commonName();
         String text =
                 Kubeconfig.text(
-                        Kubeconfig.Context.of(kubeconfig(name)),
+                        Kubeconfig.Context.of(file),
                         server,
                         user,
                         PemFiles.pem(
@@ -201,7 +207,7 @@ public final class PkiDirectory {
                                         certificate(Profile.Authority.CLUSTER.file()))),
                         PemFiles.pem(certificate),
                         PemFiles.portablePem(keys));
-        PemFiles.write(kubeconfig(name), text, true);
+        PemFiles.write(file, text, true);
     }
 
     private void writeRequest(Profile profile) {
@@ -282,6 +288,22 @@ public final class PkiDirectory {
         return List.copyOf(renewed);
     }
 
+    /** Whether a certificate exists, but isn't valid for all of these names and addresses. */
+    public boolean lacksNames(Profile profile, List<String> hosts) {
+        return exists(profile.name())
+                && ServingNames.lacksAny(PemFiles.certificate(certificate(profile.name())), hosts);
+    }
+
+    /** Signs a server's certificate anew with the profile's names. Its key and other names stay. */
+    public void addNames(Profile profile, Duration validity) {
+        Path file = certificate(profile.name());
+        X509Certificate old = PemFiles.certificate(file);
+        X509Certificate fresh =
+                signingAuthority(profile.authority())
+                        .issue(ServingNames.merged(profile, old), old.getPublicKey(), validity);
+        PemFiles.write(file, PemFiles.pem(fresh), false);
+    }
+
     /** An authority that can sign: its key belongs to it, and it hasn't expired. */
     private CertificateAuthority signingAuthority(Profile.Authority which) {
         CertificateAuthority authority = load(which);
@@ -303,7 +325,7 @@ public final class PkiDirectory {
             CertificateAuthority authority, Profile profile, PkiOptions options, boolean newKeys) {
         X509Certificate old = PemFiles.certificate(certificate(profile.name()));
         // Keeps the names that were requested when the certificate was first made.
-        Profile whole = profile.withHosts(hosts(old));
+        Profile whole = profile.withHosts(Names.hosts(old));
         Algorithm algorithm = algorithm(profile, options);
         KeyPair keys =
                 newKeys || isAdministrator(profile) && !suitsEveryClient(profile)
@@ -314,10 +336,6 @@ public final class PkiDirectory {
         if (Files.exists(kubeconfig(profile.name()))) {
             writeKubeconfig(profile, Kubeconfig.server(kubeconfig(profile.name())));
         }
-    }
-
-    private static List<String> hosts(X509Certificate certificate) {
-        return Names.hosts(certificate);
     }
 
     private boolean exists(String name) {

@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.commands;
 
-import java.time.Duration;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.FlagException;
 import io.jarnetes.base.flags.Flags;
@@ -10,6 +9,7 @@ import io.jarnetes.launcher.text.TextEncoding;
 import io.jarnetes.launcher.text.UserException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

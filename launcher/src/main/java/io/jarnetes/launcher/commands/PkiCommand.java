@@ -2,6 +2,7 @@ package io.jarnetes.launcher.commands;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
+import io.jarnetes.launcher.network.Hosts;
 import io.jarnetes.launcher.text.Columns;
 import io.jarnetes.launcher.text.Suggestion;
 import io.jarnetes.launcher.text.Terminal;
@@ -10,8 +11,9 @@ import io.jarnetes.pki.Algorithm;
 import io.jarnetes.pki.Names;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.pki.PkiOptions;
+import io.jarnetes.pki.Profile;
 import io.jarnetes.pki.Profiles;
-import java.net.InetAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
@@ -32,19 +34,13 @@ public final class PkiCommand extends OwnCommand {
             Usage:
               jarnetes pki init --out DIR [--san NAME,...] [--days N] [--algorithm ALGORITHM]
               jarnetes pki inspect DIR
-              jarnetes pki renew DIR [--days N] [--new-keys]
+              jarnetes pki renew DIR [--san NAME,...] [--days N] [--new-keys]
             """;
 
     /**
      * Enough until the end of the year 9999, the last that X.509 supports, for many years to come.
      */
     private static final int MAX_DAYS = 2_900_000;
-
-    private static final String LABEL = "[A-Za-z0-9_]([-A-Za-z0-9_]*[A-Za-z0-9_])?";
-
-    /** Matches DNS names. The first label may be a star; the last one can't be a number. */
-    private static final Pattern HOST =
-            Pattern.compile("(\\*\\.)?(%s\\.)*(?![0-9]+$)%s".formatted(LABEL, LABEL));
 
     private static final Pattern NODE =
             Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*");
@@ -79,8 +75,8 @@ public final class PkiCommand extends OwnCommand {
             flags.string(
                     "server",
                     "",
-                    "The API server's URL in all kubeconfigs; without it https://127.0.0.1:6443 in"
-                            + " the administrator's and https://kube-apiserver:6443 in the others.");
+                    "The API server's URL in all kubeconfigs; without it, new ones get https://127.0.0.1:6443 for"
+                            + " the administrator and https://kube-apiserver:6443 for the others.");
     private final Flag<Boolean> newKeys = flags.bool("new-keys", false, "Create new keys, too.");
 
     /** The flags of each subcommand. */
@@ -88,7 +84,7 @@ public final class PkiCommand extends OwnCommand {
             Map.of(
                     "init", List.of(out, san, days, algorithm, nodes, server),
                     "inspect", List.of(),
-                    "renew", List.of(san, days, algorithm, nodes, newKeys));
+                    "renew", List.of(san, days, algorithm, nodes, server, newKeys));
 
     public PkiCommand() {
         super("pki", USAGE);
@@ -154,7 +150,7 @@ public final class PkiCommand extends OwnCommand {
     }
 
     private PkiOptions options() {
-        refuse(san, HOST, "is neither a DNS name nor an IP address");
+        Hosts.checkSans(san.get());
         refuse(nodes, NODE, "isn't a valid node name: use lower case letters, digits, '-' and '.'");
         PkiOptions usual = PkiOptions.workshop();
         return new PkiOptions(
@@ -168,17 +164,9 @@ public final class PkiCommand extends OwnCommand {
 
     private static void refuse(Flag<List<String>> flag, Pattern wanted, String why) {
         for (String word : flag.get()) {
-            if (!wanted.matcher(word).matches() && !(wanted == HOST && isAddress(word))) {
+            if (!wanted.matcher(word).matches()) {
                 throw new UserException("--%s: \"%s\" %s".formatted(flag.name(), word, why));
             }
-        }
-    }
-
-    private static boolean isAddress(String word) {
-        try {
-            return InetAddress.ofLiteral(word).getHostAddress() != null;
-        } catch (IllegalArgumentException e) {
-            return false;
         }
     }
 
@@ -193,8 +181,14 @@ public final class PkiCommand extends OwnCommand {
 
     private void renew(Invocation invocation, Path dir) {
         List<String> all = nodes.changed() ? nodes.get() : pki(dir).nodes();
-        List<String> renewed =
-                pki(dir).renew(options(), Profiles.all(all, san.get()), newKeys.get());
+        List<Profile> profiles = Profiles.all(all, san.get());
+        PkiDirectory pki = pki(dir);
+        List<String> renewed = pki.renew(options(), profiles, newKeys.get());
+        for (Profile profile : profiles) {
+            if (server.changed() && Files.exists(pki.kubeconfig(profile.name()))) {
+                pki.writeKubeconfig(profile, server.get());
+            }
+        }
         invocation.out().println("renewed: " + String.join(", ", renewed));
     }
 

@@ -1,20 +1,18 @@
 package io.jarnetes.launcher.commands;
 
-import io.jarnetes.launcher.directory.StatusFile;
-import io.jarnetes.launcher.health.StatusTable;
-import java.time.Instant;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.directory.StatusFile;
 import io.jarnetes.launcher.health.ComponentHealth;
 import io.jarnetes.launcher.health.HealthCheck;
-import io.jarnetes.launcher.text.Columns;
+import io.jarnetes.launcher.health.StatusTable;
 import io.jarnetes.launcher.text.Terminal;
 import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
 
 /** {@code jarnetes status}: prints a table of the components that run on a data directory. */

@@ -1,11 +1,11 @@
 package io.jarnetes.launcher.commands;
 
-import io.jarnetes.launcher.patience.Patience;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.ProcessId;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.patience.Patience;
 import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Path;
 import java.time.Duration;

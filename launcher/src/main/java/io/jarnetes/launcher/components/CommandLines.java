@@ -3,6 +3,8 @@ package io.jarnetes.launcher.components;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.directory.Ports;
+import io.jarnetes.launcher.network.BindAddress;
+import io.jarnetes.launcher.network.Hosts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +21,7 @@ public final class CommandLines {
     private static final String SERVICE_RANGE = "--service-cluster-ip-range=10.0.0.0/24";
 
     private final UpOptions options;
+    private final BindAddress bind;
     private final Ports ports;
     private final Path dir;
     private final Path pki;
@@ -26,6 +29,7 @@ public final class CommandLines {
 
     public CommandLines(UpOptions options, Ports ports, Path dir, String identity) {
         this.options = options;
+        this.bind = BindAddress.of(options.bindAddress());
         this.ports = ports;
         this.dir = dir;
         this.pki = dir.resolve("pki");
@@ -69,17 +73,27 @@ public final class CommandLines {
         return pki;
     }
 
-    /** The client URLs of all members. */
+    /** The client URLs of all members, for programs on this machine. */
     public List<String> etcdEndpoints() {
-        return ports.etcdClients().stream().map(port -> url(port)).toList();
+        return ports.etcdClients().stream().map(port -> url(bind.local(), port)).toList();
     }
 
+    /** The API server's URL for programs on this machine. */
     public String apiserverUrl() {
-        return "https://127.0.0.1:" + ports.apiserver();
+        return apiserverUrl(bind.local());
     }
 
-    private String url(int port) {
-        return (options.insecureEtcd() ? "http" : "https") + "://127.0.0.1:" + port;
+    public String apiserverUrl(String host) {
+        return Hosts.url("https", host, ports.apiserver());
+    }
+
+    private String url(String host, int port) {
+        return Hosts.url(options.insecureEtcd() ? "http" : "https", host, port);
+    }
+
+    /** The members keep their peer URLs for ever, so these are on loopback. */
+    private String peerUrl(int member) {
+        return url(UpOptions.LOOPBACK, ports.etcdPeers().get(member - 1));
     }
 
     private String file(String name) {
@@ -87,12 +101,12 @@ public final class CommandLines {
     }
 
     private List<String> etcd(int member) {
-        String client = url(ports.etcdClients().get(member - 1));
-        String listen = client.replace(UpOptions.LOOPBACK, options.bindAddress());
-        String peer = url(ports.etcdPeers().get(member - 1));
+        String client = etcdEndpoints().get(member - 1);
+        String listen = url(bind.text(), ports.etcdClients().get(member - 1));
+        String peer = peerUrl(member);
         String cluster =
                 IntStream.rangeClosed(1, options.members())
-                        .mapToObj(i -> "etcd-" + i + "=" + url(ports.etcdPeers().get(i - 1)))
+                        .mapToObj(i -> "etcd-" + i + "=" + peerUrl(i))
                         .collect(Collectors.joining(","));
         List<String> args = new ArrayList<>();
         args.add("--name=etcd-" + member);
@@ -124,7 +138,7 @@ public final class CommandLines {
 
     private List<String> apiserver() {
         List<String> args = new ArrayList<>();
-        args.add("--bind-address=" + options.bindAddress());
+        args.add("--bind-address=" + bind.text());
         args.add("--secure-port=" + ports.apiserver());
         args.add("--etcd-servers=" + String.join(",", etcdEndpoints()));
         if (!options.insecureEtcd()) {

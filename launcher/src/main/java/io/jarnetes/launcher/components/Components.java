@@ -12,7 +12,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** The components of one control plane: starts them, keeps them running, and stops them in order. */
+/**
+ * The components of one control plane: starts them, keeps them running, and stops them in order.
+ */
 public final class Components implements AutoCloseable {
 
     private static final String API_SERVER = "kube-apiserver";

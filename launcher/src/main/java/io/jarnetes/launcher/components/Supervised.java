@@ -2,11 +2,11 @@ package io.jarnetes.launcher.components;
 
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
+import io.jarnetes.launcher.text.Sentence;
 import java.time.Duration;
 import java.time.Instant;
-import io.jarnetes.launcher.text.Sentence;
-import java.util.function.BooleanSupplier;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,6 @@
 package io.jarnetes.launcher.directory;
 
 import io.jarnetes.launcher.patience.Patience;
-import java.time.Duration;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;

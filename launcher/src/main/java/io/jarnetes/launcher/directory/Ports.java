@@ -2,6 +2,7 @@ package io.jarnetes.launcher.directory;
 
 import io.jarnetes.base.FreePorts;
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.network.BindAddress;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The ports of one control plane on loopback.
+ * The ports of one control plane.
  *
  * @param apiserver the port of the API server
  * @param etcdClients one for each member
@@ -41,6 +42,7 @@ public record Ports(
      * @throws UserException naming the first port that can't be taken
      */
     public static Ports choose(UpOptions options, List<Integer> kept) {
+        BindAddress.of(options.bindAddress()).requireUsable();
         return choose(options, kept, true);
     }
 
@@ -53,16 +55,24 @@ public record Ports(
         try (Chooser chooser = new Chooser(check)) {
             List<Integer> peers = kept.isEmpty() ? options.etcdPeerPorts() : kept;
             String peersFlag = kept.isEmpty() ? "--etcd-peer-ports" : Chooser.KEPT;
+            InetAddress bind = BindAddress.of(options.bindAddress()).address();
+            InetAddress loopback = InetAddress.getLoopbackAddress();
             return new Ports(
-                    chooser.take("kube-apiserver", options.apiserverPort(), "--apiserver-port"),
+                    chooser.take(
+                            "kube-apiserver", bind, options.apiserverPort(), "--apiserver-port"),
                     chooser.takeAll(
                             "etcd clients",
+                            bind,
                             options.etcdClientPorts(),
                             options.members(),
                             "--etcd-client-ports"),
-                    chooser.takeAll("etcd peers", peers, options.members(), peersFlag),
-                    chooser.take("kube-controller-manager", options.controllerManagerPort(), ""),
-                    chooser.take("kube-scheduler", options.schedulerPort(), ""));
+                    chooser.takeAll("etcd peers", loopback, peers, options.members(), peersFlag),
+                    chooser.take(
+                            "kube-controller-manager",
+                            loopback,
+                            options.controllerManagerPort(),
+                            ""),
+                    chooser.take("kube-scheduler", loopback, options.schedulerPort(), ""));
         }
     }
 
@@ -80,7 +90,7 @@ public record Ports(
             this.check = check;
         }
 
-        int take(String what, int asked, String flag) {
+        int take(String what, InetAddress address, int asked, String flag) {
             if (asked != 0 && !taken.add(asked)) {
                 throw new UserException("port " + asked + " is given twice");
             }
@@ -96,7 +106,7 @@ public record Ports(
                 ServerSocket socket = new ServerSocket();
                 held.add(socket);
                 socket.setReuseAddress(true);
-                socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), asked));
+                socket.bind(new InetSocketAddress(address, asked));
                 return asked;
             } catch (IOException e) {
                 throw new UserException(
@@ -116,7 +126,8 @@ public record Ports(
                     };
         }
 
-        List<Integer> takeAll(String what, List<Integer> asked, int number, String flag) {
+        List<Integer> takeAll(
+                String what, InetAddress address, List<Integer> asked, int number, String flag) {
             if (!asked.isEmpty() && asked.size() < number) {
                 throw new UserException(
                         "%s has %d ports, but needs %d, one for each member of etcd"
@@ -124,7 +135,7 @@ public record Ports(
             }
             List<Integer> ports = new ArrayList<>();
             for (int i = 0; i < number; i++) {
-                ports.add(take(what, asked.isEmpty() ? 0 : asked.get(i), flag));
+                ports.add(take(what, address, asked.isEmpty() ? 0 : asked.get(i), flag));
             }
             return ports;
         }

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * {@code jarnetes.properties} of a data directory: what a restart must keep (the members, their
@@ -29,6 +30,7 @@ public final class Remembered {
     private static final String INSECURE = "insecure-etcd";
     private static final String NODES = "nodes";
     private static final String BIND_ADDRESS = "bind-address";
+    private static final String SANS = "san";
     private static final String APISERVER_PORT = "apiserver-port";
     private static final String CLIENT_PORTS = "etcd-client-ports";
     private static final String CONTROLLER_MANAGER_PORT = "controller-manager-port";
@@ -110,7 +112,10 @@ public final class Remembered {
                 insecureEtcd(),
                 values.getProperty(MEDIA_TYPE, usual.storageMediaType()),
                 number(VERBOSITY, usual.verbosity()),
-                Boolean.parseBoolean(values.getProperty(TEMPORARY)));
+                Boolean.parseBoolean(values.getProperty(TEMPORARY)),
+                Stream.of(values.getProperty(SANS, "").split(","))
+                        .filter(san -> !san.isEmpty())
+                        .toList());
     }
 
     private int number(String key, int otherwise) {
@@ -152,6 +157,7 @@ public final class Remembered {
         values.putIfAbsent(IDENTITY, newIdentity(host));
         values.setProperty(NODES, String.valueOf(options.nodes()));
         values.setProperty(BIND_ADDRESS, options.bindAddress());
+        values.setProperty(SANS, String.join(",", options.sans()));
         values.setProperty(APISERVER_PORT, String.valueOf(ports.apiserver()));
         values.setProperty(CLIENT_PORTS, commas(ports.etcdClients()));
         values.setProperty(CONTROLLER_MANAGER_PORT, String.valueOf(ports.controllerManager()));

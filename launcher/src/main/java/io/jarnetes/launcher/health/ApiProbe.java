@@ -1,17 +1,17 @@
 package io.jarnetes.launcher.health;
 
-import org.jspecify.annotations.Nullable;
-import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.KubeConfig;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.pki.PkiDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Queries a component over HTTP, to see whether it is ready. */
 public final class ApiProbe implements AutoCloseable {

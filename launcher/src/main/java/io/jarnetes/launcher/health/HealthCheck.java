@@ -1,15 +1,15 @@
 package io.jarnetes.launcher.health;
 
-import io.jarnetes.launcher.patience.Load;
-import java.time.Duration;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.components.CommandLines;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.patience.Load;
 import io.jarnetes.pki.PkiDirectory;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -47,7 +47,9 @@ public final class StatusTable {
 
     private static long seconds(ComponentStatus status, Instant now) {
         Instant at = status.restartAt();
-        return at == null ? 0 : Math.max(0, Math.ceilDiv(Duration.between(now, at).toMillis(), 1000));
+        return at == null
+                ? 0
+                : Math.max(0, Math.ceilDiv(Duration.between(now, at).toMillis(), 1000));
     }
 
     private static ComponentHealth ended(ComponentHealth answer, boolean healthy, String health) {

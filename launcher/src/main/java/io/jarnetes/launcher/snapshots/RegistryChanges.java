@@ -1,8 +1,8 @@
 package io.jarnetes.launcher.snapshots;
 
-import io.jarnetes.launcher.patience.Patience;
 import io.jarnetes.etcd.client.EtcdException;
 import io.jarnetes.etcd.client.WatchListener;
+import io.jarnetes.launcher.patience.Patience;
 import io.jarnetes.launcher.text.UserException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.snapshots;
 
-import io.jarnetes.launcher.patience.Patience;
 import io.jarnetes.controllermanager.ControllerManager;
 import io.jarnetes.etcd.client.ClientTls;
 import io.jarnetes.etcd.client.EtcdClient;
@@ -12,6 +11,7 @@ import io.jarnetes.etcd.client.kv.Keys;
 import io.jarnetes.etcd.client.kv.Op;
 import io.jarnetes.etcd.client.kv.OpResult;
 import io.jarnetes.etcd.client.kv.RangeOptions;
+import io.jarnetes.launcher.patience.Patience;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.PkiDirectory;
 import io.netty.channel.EventLoopGroup;

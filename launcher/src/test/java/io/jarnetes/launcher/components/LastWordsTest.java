@@ -1,14 +1,14 @@
 package io.jarnetes.launcher.components;
 
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

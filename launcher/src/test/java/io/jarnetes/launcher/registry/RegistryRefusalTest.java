@@ -34,8 +34,12 @@ class RegistryRefusalTest {
     @Test
     void noEtcdAnswers() throws Exception {
         String endpoint = "http://127.0.0.1:" + TestPorts.take(1).getFirst();
-        assertThatThrownBy(
-                        () -> Commands.run(new RegistryCommand(), "ls", "--endpoints=" + endpoint, "--command-timeout=200ms"))
+        assertThatThrownBy(() ->
+                        Commands.run(
+                                new RegistryCommand(),
+                                "ls",
+                                "--endpoints=" + endpoint,
+                                "--command-timeout=200ms"))
                 .hasMessageMatching(
                         "no etcd answers at "
                                 + endpoint
