@@ -35,7 +35,9 @@ class StartUpCacheTest {
     /** A cache that counts as one of the jar, but that no JVM accepts. */
     private Path cache(String name) {
         Path cache = dir.resolve(name);
-        tools.ok("{ echo cache; tail -c 1000 %s; } > %s".formatted(jar, cache));
+        tools.ok(
+                "JARNETES_JAR=%s; . %s/hack/lib/flags; { echo cache; print_mark; } > %s"
+                        .formatted(jar, TOP, cache));
         return cache;
     }
 
@@ -61,6 +63,16 @@ class StartUpCacheTest {
         Path cache = cache("j.aot");
         Files.setLastModifiedTime(cache, FileTime.fromMillis(0));
         assertThat(flags("up")).contains("-XX:AOTCache=" + cache);
+    }
+
+    /** Some runtimes refuse the cache otherwise. */
+    @Test
+    void aCopiedJarGetsTheDateOfItsTrainingBack() throws IOException {
+        Files.setLastModifiedTime(jar, FileTime.fromMillis(1_000_000_000_000L));
+        Path cache = cache("j.aot");
+        Files.setLastModifiedTime(jar, FileTime.fromMillis(2_000_000_000_000L));
+        assertThat(flags("up")).contains("-XX:AOTCache=" + cache);
+        assertThat(Files.getLastModifiedTime(jar).toMillis()).isEqualTo(1_000_000_000_000L);
     }
 
     /** The runtime would take the classes of the cache's own jar. */

@@ -33,7 +33,11 @@ record ServerRuntime(Path java, Path jar) {
                     "-XX:NewSize=40m",
                     "-XX:SurvivorRatio=4");
 
-    private static final int MARK_BYTES = 128;
+    /** A cache ends with the date of its jar, and with this many of the jar's last bytes. */
+    private static final int END_BYTES = 128;
+
+    private static final String DATE_LABEL = "date=";
+    private static final int DATE_DIGITS = 12;
 
     /** The beginning of every command line, up to the jar. */
     List<String> command() {
@@ -41,7 +45,7 @@ record ServerRuntime(Path java, Path jar) {
         words.add(java.toString());
         words.addAll(FLAGS);
         Path cache = jar.resolveSibling(String.valueOf(jar.getFileName()).replaceFirst("(\\.jar)?$", ".aot"));
-        if (belongsToJar(cache)) {
+        if (prepare(cache)) {
             words.add("-XX:AOTCache=" + cache);
             // Suppresses the warning if another Java refuses the cache.
             words.addAll(List.of("-Xlog:disable", "-Xlog:all=error,aot*=off:stderr"));
@@ -51,26 +55,36 @@ record ServerRuntime(Path java, Path jar) {
     }
 
     /**
-     * The JVM would run the classes in the cache of any other jar. A jar ends with a digest of its
-     * contents, and a cache with the last bytes of its jar; {@code hack/lib/flags} has the same
-     * check.
+     * Returns whether the cache belongs to the jar, by the mark that {@code hack/lib/flags}
+     * describes. Some JVMs would run the classes in the cache of any other jar. Others refuse a
+     * cache if the jar's date has changed, so a copied jar gets its date back.
      */
-    private boolean belongsToJar(Path cache) {
+    private boolean prepare(Path cache) {
         try {
-            String mark = mark(jar);
-            return mark.contains("sha256:") && mark.equals(mark(cache));
-        } catch (IOException e) {
+            String end = lastBytes(jar, END_BYTES);
+            String mark = lastBytes(cache, DATE_LABEL.length() + DATE_DIGITS + END_BYTES);
+            if (!end.contains("sha256:") || !mark.startsWith(DATE_LABEL) || !mark.endsWith(end)) {
+                return false;
+            }
+            int digits = DATE_LABEL.length();
+            long seconds = Long.parseLong(mark, digits, digits + DATE_DIGITS, 10);
+            if (jar.toFile().lastModified() / 1000 != seconds) {
+                // If the jar is somebody else's, the JVM decides.
+                boolean unused = jar.toFile().setLastModified(seconds * 1000);
+            }
+            return true;
+        } catch (IOException | NumberFormatException e) {
             // There is no cache, or none that can be read. The start only takes longer.
             return false;
         }
     }
 
-    private static String mark(Path file) throws IOException {
+    private static String lastBytes(Path file, int count) throws IOException {
         try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
-            byte[] mark = new byte[MARK_BYTES];
-            in.seek(Math.max(0, in.length() - MARK_BYTES));
-            in.readFully(mark);
-            return new String(mark, StandardCharsets.ISO_8859_1);
+            byte[] bytes = new byte[count];
+            in.seek(Math.max(0, in.length() - count));
+            in.readFully(bytes);
+            return new String(bytes, StandardCharsets.ISO_8859_1);
         }
     }
 }

@@ -140,16 +140,17 @@ class RuntimeFinderTest {
 
     @Test
     void aStartUpCacheIsUsedOnlyWithItsJarWhateverTheDates() throws IOException {
-        String contents = "classes ".repeat(20) + "sha256:";
+        String contents = "x".repeat(120) + "sha256:";
         Path jar = Files.writeString(root.resolve("jarnetes.jar"), contents + "1");
         ServerRuntime runtime = new ServerRuntime(Path.of("java"), jar);
         assertThat(runtime.command())
                 .startsWith("java", "-XX:+UseSerialGC")
                 .endsWith("-jar", jar.toString())
                 .noneMatch(word -> word.startsWith("-XX:AOTCache="));
-        Path cache = Files.writeString(root.resolve("jarnetes.aot"), "cache" + contents + "1");
+        Path cache = Files.writeString(root.resolve("jarnetes.aot"), "date=000000000030" + contents + "1");
         Files.setLastModifiedTime(cache, FileTime.fromMillis(20_000));
         assertThat(runtime.command()).contains("-XX:AOTCache=" + cache);
+        assertThat(Files.getLastModifiedTime(jar)).isEqualTo(FileTime.fromMillis(30_000));
         Files.writeString(jar, contents + "2");
         Files.setLastModifiedTime(jar, FileTime.fromMillis(10_000));
         assertThat(runtime.command()).doesNotContain("-XX:AOTCache=" + cache);
