@@ -155,7 +155,10 @@ public final class ControlPlane implements AutoCloseable {
         try {
             StatusFile.write(directory.path(), statuses);
         } catch (IOException e) {
-            progress.notice("`status` can't show what has changed: " + Sentence.of(e));
+            // If a full disk has ended a component, that error says it all.
+            if (statuses.stream().noneMatch(each -> each.state() == ComponentStatus.State.FAILED)) {
+                progress.notice("`status` can't show what has changed: " + Sentence.of(e));
+            }
         }
     }
 
