@@ -56,8 +56,7 @@ public final class Component {
 
     private int runWithLog(Program program, ServerTime time) throws Exception {
         LastWords words = openLog();
-        try (PrintStream out =
-                new PrintStream(words, true, StandardCharsets.UTF_8)) {
+        try (PrintStream out = new PrintStream(words, true, StandardCharsets.UTF_8)) {
             try {
                 int status =
                         program.run(new Invocation(line.args(), line.env(), out, out, stop, time));
@@ -74,7 +73,9 @@ public final class Component {
         try {
             Files.createDirectories(logs);
             return new LastWords(
-                    new BufferedOutputStream(Files.newOutputStream(log, StandardOpenOption.CREATE, StandardOpenOption.APPEND)));
+                    new BufferedOutputStream(
+                            Files.newOutputStream(
+                                    log, StandardOpenOption.CREATE, StandardOpenOption.APPEND)));
         } catch (IOException e) {
             throw new UserException("a log can't be written: " + Sentence.of(e), e);
         }

@@ -23,8 +23,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One watch stream. The store offers responses from any thread into a bounded queue; everything
@@ -45,7 +47,7 @@ final class WatchSession implements StreamObserver<WatchRequest>, LeaderLosses.S
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final WatchMessages messages;
     private volatile boolean over;
-    private boolean reporting;
+    private volatile @Nullable Future<?> nextReport;
 
     /** The options of one watcher. */
     private static final class Watched {
@@ -267,19 +269,19 @@ final class WatchSession implements StreamObserver<WatchRequest>, LeaderLosses.S
 
     /** Starts the progress timer when the first watcher asks for progress reports. */
     private void reportProgress(WatchCreateRequest request) {
-        if (request.getProgressNotify() && !reporting) {
-            reporting = true;
+        if (request.getProgressNotify() && nextReport == null) {
             scheduleReport();
         }
     }
 
     private void scheduleReport() {
-        member.runtime()
-                .loops()
-                .schedule(
-                        () -> loop.execute(guarded(this::report)),
-                        member.config().timing().watchProgressNotify().toNanos(),
-                        TimeUnit.NANOSECONDS);
+        nextReport =
+                member.runtime()
+                        .loops()
+                        .schedule(
+                                () -> loop.execute(guarded(this::report)),
+                                member.config().timing().watchProgressNotify().toNanos(),
+                                TimeUnit.NANOSECONDS);
     }
 
     private void report() {
@@ -316,6 +318,11 @@ final class WatchSession implements StreamObserver<WatchRequest>, LeaderLosses.S
         over = true;
         stream.close();
         queue.clear();
+        // The loops may outlive the member, which this timer would keep in memory for minutes.
+        Future<?> report = nextReport;
+        if (report != null) {
+            report.cancel(false);
+        }
     }
 
     @Override
