@@ -6,6 +6,8 @@ import java.time.InstantSource;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * Lets periodic work of different threads and programs happen at the same moments: at the multiples
@@ -35,11 +37,33 @@ public final class Rhythm {
         return untilNext(period, Duration.ZERO, nowNanos);
     }
 
-    /** Runs the work at every beat. */
+    /** Runs the work at every beat, but doesn't catch up on beats that it has missed. */
     public static ScheduledFuture<?> schedule(
             ScheduledExecutorService executor, Duration period, Runnable work) {
         return executor.scheduleAtFixedRate(
-                work, untilNext(period).toNanos(), period.toNanos(), TimeUnit.NANOSECONDS);
+                skippingMissed(period, work),
+                untilNext(period).toNanos(),
+                period.toNanos(),
+                TimeUnit.NANOSECONDS);
+    }
+
+    /**
+     * Wraps work for a timer with a fixed rate. After the process has stood still, such a timer
+     * runs all missed rounds at once, which can be thousands; the result drops all but the first.
+     */
+    public static Runnable skippingMissed(Duration period, Runnable work) {
+        return skippingMissed(period, work, System::nanoTime);
+    }
+
+    static Runnable skippingMissed(Duration period, Runnable work, LongSupplier nanoTime) {
+        AtomicLong ranAt = new AtomicLong(nanoTime.getAsLong() - period.toNanos());
+        return () -> {
+            long now = nanoTime.getAsLong();
+            if (now - ranAt.get() >= period.toNanos() / 2) {
+                ranAt.set(now);
+                work.run();
+            }
+        };
     }
 
     static Duration untilNext(Duration period, Duration offset, long nowNanos) {

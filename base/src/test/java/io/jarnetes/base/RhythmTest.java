@@ -3,6 +3,8 @@ package io.jarnetes.base;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class RhythmTest {
@@ -29,5 +31,21 @@ class RhythmTest {
     @Test
     void theClockMayBeNegative() {
         assertThat(nextMillis(TWO, Duration.ZERO, -4_100)).isEqualTo(-4_000);
+    }
+
+    @Test
+    void roundsThatWereMissedInAPauseAreDropped() {
+        AtomicLong nanos = new AtomicLong();
+        AtomicInteger runs = new AtomicInteger();
+        Runnable round = Rhythm.skippingMissed(TWO, runs::incrementAndGet, nanos::get);
+        round.run();
+        nanos.addAndGet(Duration.ofMinutes(2).toNanos());
+        for (int i = 0; i < 60; i++) {
+            round.run();
+        }
+        assertThat(runs).hasValue(2);
+        nanos.addAndGet(TWO.toNanos());
+        round.run();
+        assertThat(runs).hasValue(3);
     }
 }

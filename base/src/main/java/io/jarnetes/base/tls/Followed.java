@@ -1,5 +1,6 @@
 package io.jarnetes.base.tls;
 
+import io.jarnetes.base.BargingLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ public final class Followed<T> implements Supplier<T> {
 
     private final List<Path> files;
     private final Supplier<T> maker;
+    private final BargingLock lock = new BargingLock();
     private List<Object> marks;
     private T made;
     private long looked = System.nanoTime();
@@ -37,7 +39,11 @@ public final class Followed<T> implements Supplier<T> {
     }
 
     @Override
-    public synchronized T get() {
+    public T get() {
+        return lock.get(this::current);
+    }
+
+    private T current() {
         long now = System.nanoTime();
         if (now - looked < LOOK_NANOS) {
             return made;
