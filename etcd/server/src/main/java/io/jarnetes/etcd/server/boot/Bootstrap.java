@@ -210,6 +210,9 @@ public final class Bootstrap {
         List<String> others = initial.othersUrls();
         RemoteCluster.Found found = remote.findWith(config.cluster().initial().size(), others);
         if (found == null) {
+            found = remote.findPatiently(others);
+        }
+        if (found == null) {
             throw new BootException(
                     "cannot fetch cluster info from peer urls: none of "
                             + String.join(", ", others)

@@ -34,6 +34,16 @@ public interface RemoteCluster {
         return first;
     }
 
+    /**
+     * Like {@link #find}, but waits long for peers that accept the connection, since they or this
+     * machine may be busy.
+     *
+     * @throws BootException if that time runs out
+     */
+    default @Nullable Found findPatiently(List<String> peerUrls) {
+        return find(peerUrls);
+    }
+
     /** The versions of those peers that answer, as {@code cluster version, server version}. */
     List<Versions> versions(List<String> peerUrls);
 

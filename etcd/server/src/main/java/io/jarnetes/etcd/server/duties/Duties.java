@@ -109,7 +109,7 @@ public final class Duties implements MemberEvents, AutoCloseable {
 
     /** Runs the work periodically, for the first time after a whole period. */
     public void every(String name, long millis, Runnable work) {
-        Runnable round = unlessClosed(name, work);
+        Runnable round = Rhythm.skippingMissed(Duration.ofMillis(millis), unlessClosed(name, work));
         timers.add(loop.scheduleAtFixedRate(round, millis, millis, TimeUnit.MILLISECONDS));
     }
 

@@ -2,15 +2,18 @@ package io.jarnetes.etcd.server.duties;
 
 import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.server.boot.RemoteCluster;
+import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.membership.MemberJson;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -22,6 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class PeerQuestions implements RemoteCluster {
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final int BOOT_TIMEOUT_MILLIS = 2_000;
+    private static final int JOIN_TIMEOUT_MILLIS = 60_000;
     private static final int OK = 200;
 
     private final PeerHttpClient http;
@@ -121,6 +125,45 @@ public final class PeerQuestions implements RemoteCluster {
             }
         }
         return null;
+    }
+
+    @Override
+    public @Nullable Found findPatiently(List<String> peerUrls) {
+        CompletableFuture<PeerHttpClient.@Nullable Response> first = new CompletableFuture<>();
+        List<String> late = new CopyOnWriteArrayList<>();
+        List<CompletableFuture<?>> all = new ArrayList<>();
+        for (String url : peerUrls) {
+            all.add(
+                    http.request(
+                                    "GET",
+                                    URI.create(url + "/members"),
+                                    Map.of(),
+                                    new byte[0],
+                                    JOIN_TIMEOUT_MILLIS)
+                            .whenComplete((response, failure) -> {
+                                if (failure == null && response.status() == OK) {
+                                    first.complete(response);
+                                } else if (timedOut(failure)) {
+                                    late.add(url);
+                                }
+                            }));
+        }
+        CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
+                .whenComplete((done, failure) -> first.complete(null));
+        PeerHttpClient.Response response = first.join();
+        if (response == null && !late.isEmpty()) {
+            throw new BootException(
+                    "cannot fetch cluster info from peer urls: time ran out after "
+                            + JOIN_TIMEOUT_MILLIS / 1000
+                            + " s without an answer from "
+                            + String.join(", ", late));
+        }
+        return response == null ? null : found(response);
+    }
+
+    private static boolean timedOut(@Nullable Throwable failure) {
+        return failure != null
+                && (failure instanceof SocketTimeoutException || timedOut(failure.getCause()));
     }
 
     private Found found(PeerHttpClient.Response response) {

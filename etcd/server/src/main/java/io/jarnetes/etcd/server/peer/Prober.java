@@ -46,7 +46,9 @@ final class Prober {
                 context.dialer()
                         .nextLoop()
                         .scheduleAtFixedRate(
-                                context.supervisor().periodic("probe", this::probe),
+                                Rhythm.skippingMissed(
+                                        INTERVAL,
+                                        context.supervisor().periodic("probe", this::probe)),
                                 // A peer that starts with this member needs a moment to listen.
                                 INTERVAL.plus(Rhythm.untilNext(INTERVAL)).toNanos(),
                                 INTERVAL.toNanos(),

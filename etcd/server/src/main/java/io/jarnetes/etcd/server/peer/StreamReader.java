@@ -214,15 +214,23 @@ final class StreamReader {
 
         /** Closes a connection that has been silent for too long, unless it is meant to be. */
         private final class Silence extends ReadTimeoutHandler {
+            private final PeerSilence silence = new PeerSilence(System.nanoTime());
+
             Silence() {
                 super(PeerDialer.READ_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+            }
+
+            @Override
+            public void channelReadComplete(ChannelHandlerContext ctx) throws Exception {
+                silence.heard(System.nanoTime());
+                super.channelReadComplete(ctx);
             }
 
             @Override
             protected void readTimedOut(ChannelHandlerContext ctx) throws Exception {
                 if (handedOver) {
                     ctx.pipeline().remove(this);
-                } else {
+                } else if (silence.isPeersFault(System.nanoTime())) {
                     super.readTimedOut(ctx);
                 }
             }
