@@ -10,6 +10,7 @@ import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.encryption.Encryption;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.Supervisor;
+import io.jarnetes.base.Watchdog;
 import io.jarnetes.base.log.Log;
 import io.netty.util.NetUtil;
 import java.io.IOException;
@@ -84,6 +85,7 @@ public final class ApiServer implements AutoCloseable {
     }
 
     private void open(CompletableFuture<Void> stop) throws IOException {
+        Watchdog.start();
         Closer closer = parts.closer();
         // Errors in files are reported before the wait for etcd begins.
         parts.certificate();
@@ -106,6 +108,7 @@ public final class ApiServer implements AutoCloseable {
 
         HttpServer server = parts.httpServer();
         server.listen(new InetSocketAddress(config.serving().bind(), config.serving().port()));
+        closer.add(server, HttpServer::close);
         closer.add(parts.deadlines(), Deadlines::close).start();
         server.serve(parts.requestFilters());
         parts.bootstrap().start(customs::start);
@@ -132,10 +135,13 @@ public final class ApiServer implements AutoCloseable {
     @Override
     public void close() {
         parts.healthPaths().stopping();
-        parts.bootstrap().close();
-        pause(config.requests().shutdownDelay());
-        parts.httpServer().close(config.requests().shutdownGrace());
-        parts.closer().close();
+        try {
+            parts.bootstrap().close();
+            pause(config.requests().shutdownDelay());
+            parts.httpServer().close(config.requests().shutdownGrace());
+        } finally {
+            parts.closer().close();
+        }
         log.info("[graceful-termination] apiserver is exiting");
     }
 

@@ -4,18 +4,18 @@ import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdConnection;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.base.Watchdog;
 import io.jarnetes.base.log.Log;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Waits at the start until etcd answers, and begins to follow it. */
 final class EtcdStart {
-
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     /** A start of etcd that takes no longer is normal and isn't logged. */
     private static final Duration SILENCE = Duration.ofSeconds(2);
@@ -25,6 +25,7 @@ final class EtcdStart {
     private final EtcdConnection etcd;
     private final Storage storage;
     private final String endpoints;
+    private final List<String> urls;
     private final Log log;
 
     @Inject
@@ -32,6 +33,7 @@ final class EtcdStart {
         this.etcd = etcd;
         this.storage = storage;
         this.endpoints = String.join(",", config.etcd().endpoints());
+        this.urls = config.etcd().endpoints();
         this.log = log;
     }
 
@@ -39,10 +41,11 @@ final class EtcdStart {
      * Waits until etcd answers.
      *
      * @throws InterruptedIOException when {@code stop} is done before that
-     * @throws IOException when it doesn't answer for a minute
+     * @throws IOException when the time of {@link EtcdPatience} has run out
      */
     void await(CompletableFuture<Void> stop) throws IOException {
         long began = System.nanoTime();
+        EtcdPatience patience = new EtcdPatience(urls, Watchdog.clock());
         boolean warned = false;
         AtomicBoolean answered = new AtomicBoolean();
         // Closing the connection ends a call that still waits for an answer.
@@ -63,9 +66,15 @@ final class EtcdStart {
                 if (stop.isDone()) {
                     continue;
                 }
-                if (System.nanoTime() - began > PATIENCE.toNanos()) {
+                if (patience.isOver()) {
                     throw new IOException(
-                            "etcd at " + endpoints + " does not answer: " + e.getMessage(), e);
+                            "etcd at "
+                                    + endpoints
+                                    + " does not answer: time ran out after "
+                                    + patience.waited().toSeconds()
+                                    + " s: "
+                                    + e.getMessage(),
+                            e);
                 }
                 if (!warned && System.nanoTime() - began > SILENCE.toNanos()) {
                     log.warn(

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.authentication;
 
+import io.jarnetes.base.BargingLock;
 import io.jarnetes.base.tls.Subjects;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -18,6 +19,7 @@ public final class X509Authenticator implements Authenticator {
     private static final int KNOWN = 1_024;
 
     private final ClientCertificates authorities;
+    private final BargingLock lock = new BargingLock();
 
     /**
      * The users of the most recently seen certificates: a client sends many requests with the same
@@ -55,10 +57,7 @@ public final class X509Authenticator implements Authenticator {
                             + e.getMessage(),
                     e);
         }
-        UserInfo user;
-        synchronized (users) {
-            user = users.computeIfAbsent(leaf, X509Authenticator::user);
-        }
+        UserInfo user = lock.get(() -> users.computeIfAbsent(leaf, X509Authenticator::user));
         return user.name().isEmpty() ? Optional.empty() : Optional.of(new Authentication(user));
     }
 

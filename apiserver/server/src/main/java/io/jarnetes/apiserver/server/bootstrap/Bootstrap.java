@@ -181,7 +181,7 @@ public final class Bootstrap implements AutoCloseable {
                         settings.advertise.getHostAddress(),
                         settings.port);
         endpoints = reconciler;
-        steps.loop("endpoints", Hooks.KUBERNETES_SERVICE, RENEW, reconciler::renew);
+        steps.renew("endpoints", Hooks.KUBERNETES_SERVICE, RENEW, reconciler::renew);
     }
 
     private void authentication() {
@@ -227,7 +227,7 @@ public final class Bootstrap implements AutoCloseable {
         String name = Identity.name(settings.host);
         String holder = name + "_" + UUID.randomUUID();
         String peer = settings.advertise.getHostAddress() + ":" + settings.port;
-        steps.loop("identity", Hooks.IDENTITY, RENEW, () -> renewIdentity(name, holder, peer));
+        steps.renew("identity", Hooks.IDENTITY, RENEW, () -> renewIdentity(name, holder, peer));
     }
 
     private void renewIdentity(String name, String holder, String peer) {

@@ -83,12 +83,17 @@ final class Steps implements AutoCloseable {
 
     /** Runs a step until it succeeds, and then repeats it in the {@link Rhythm} of its period. */
     void loop(String name, String hook, Duration period, Runnable task) {
-        thread(
-                name,
-                () -> {
-                    untilDone(name, hook, task);
-                    repeat(name, hook, () -> sleep(Rhythm.untilNext(period)), task);
-                });
+        thread(name, () -> inRhythm(name, hook, period, task));
+    }
+
+    /** As {@link #loop}, for something that expires: its thread doesn't wait for a carrier. */
+    void renew(String name, String hook, Duration period, Runnable task) {
+        thread(Thread.ofPlatform().daemon(), name, () -> inRhythm(name, hook, period, task));
+    }
+
+    private void inRhythm(String name, String hook, Duration period, Runnable task) {
+        untilDone(name, hook, task);
+        repeat(name, hook, () -> sleep(Rhythm.untilNext(period)), task);
     }
 
     /**
@@ -107,9 +112,12 @@ final class Steps implements AutoCloseable {
     }
 
     private void thread(String name, Runnable task) {
+        thread(Thread.ofVirtual(), name, task);
+    }
+
+    private void thread(Thread.Builder kind, String name, Runnable task) {
         Thread thread =
-                Thread.ofVirtual()
-                        .name("bootstrap-" + name)
+                kind.name("bootstrap-" + name)
                         .unstarted(
                                 supervisor.vital(() -> {
                                     try {

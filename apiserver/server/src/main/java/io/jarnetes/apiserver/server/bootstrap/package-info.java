@@ -6,7 +6,8 @@
  * <p>Invariant: objects that are already as they should be aren't written again, so a restart
  * writes nothing but its leases.
  *
- * <p>Threads: one virtual thread for each independent part, ended by closing.
+ * <p>Threads: one for each independent part, ended by closing. Those that renew something that
+ * expires are platform threads, the others virtual.
  */
 @NullMarked
 package io.jarnetes.apiserver.server.bootstrap;

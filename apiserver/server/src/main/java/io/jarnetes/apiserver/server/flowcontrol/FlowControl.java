@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.flowcontrol;
 
 import io.jarnetes.apiserver.server.authorization.Attributes;
 import io.jarnetes.apiserver.server.informers.Informer;
+import io.jarnetes.base.BargingLock;
 import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.kubemodel.Trees;
 import java.time.Duration;
@@ -31,6 +32,7 @@ public final class FlowControl {
     private final long maxWaitNanos;
     private final Runnable changed;
     private final FlowMetrics metrics;
+    private final BargingLock lock = new BargingLock();
     private final Map<String, ObjectNode> schemas = new HashMap<>();
     private final Map<String, Level> levels = new HashMap<>();
     private final List<Level> used = new ArrayList<>();
@@ -47,7 +49,7 @@ public final class FlowControl {
         this.server = server;
         this.maxWaitNanos = maxWait.toNanos();
         this.changed = changed;
-        this.metrics = new FlowMetrics(metrics, this);
+        this.metrics = new FlowMetrics(metrics, lock);
     }
 
     /** Takes the FlowSchemas. */
@@ -96,8 +98,14 @@ public final class FlowControl {
         };
     }
 
-    private synchronized void change(Runnable change) {
-        change.run();
+    private void change(Runnable change) {
+        lock.run(() -> {
+            change.run();
+            reconfigure();
+        });
+    }
+
+    private void reconfigure() {
         used.removeIf(level -> level.idle() && !levels.containsValue(level));
         double shares = levels.values().stream().mapToDouble(Level::shares).sum();
         levels.values().forEach(level -> level.limit(server, shares));
@@ -137,8 +145,8 @@ public final class FlowControl {
         waiting += level.waiting() - before;
     }
 
-    private synchronized int read(Level level, ToIntFunction<Level> field) {
-        return field.applyAsInt(level);
+    private int read(Level level, ToIntFunction<Level> field) {
+        return lock.get(() -> field.applyAsInt(level));
     }
 
     /** Removes a level. Its running and waiting requests continue until they are done. */
@@ -172,7 +180,8 @@ public final class FlowControl {
             throws TooManyRequestsException {
         Level level = flow.level();
         Seat seat = new Seat(this, flow, width(level, work), asked.verb().equals("watch"));
-        synchronized (this) {
+        lock.lock();
+        try {
             if (level.waiting() == 0 && level.fits(seat.width(), free())) {
                 level.enter(seat);
                 seat.start();
@@ -183,6 +192,8 @@ public final class FlowControl {
                     waiting++;
                 }
             }
+        } finally {
+            lock.unlock();
         }
         if (seat.waits()) {
             onGone.accept(seat::wake);
@@ -210,14 +221,14 @@ public final class FlowControl {
             long left = end - System.nanoTime();
             boolean cancelled = gone.getAsBoolean() || Thread.currentThread().isInterrupted();
             if (left <= 0 || cancelled) {
-                abandon(seat, cancelled ? "cancelled" : "time-out");
+                lock.run(() -> abandon(seat, cancelled ? "cancelled" : "time-out"));
             } else {
                 LockSupport.parkNanos(this, left);
             }
         }
     }
 
-    private synchronized void abandon(Seat seat, String reason) {
+    private void abandon(Seat seat, String reason) {
         if (seat.waits()) {
             seat.flow().level().abandon(seat);
             waiting--;
@@ -236,12 +247,15 @@ public final class FlowControl {
 
     void leave(Seat seat) {
         double seconds = (System.nanoTime() - seat.startedAt()) / 1e9;
-        synchronized (this) {
+        lock.lock();
+        try {
             seat.flow().level().leave(seat, seconds);
             seat.flow().metrics().ended(seat, seconds);
             if (waiting > 0) {
                 dispatch();
             }
+        } finally {
+            lock.unlock();
         }
     }
 

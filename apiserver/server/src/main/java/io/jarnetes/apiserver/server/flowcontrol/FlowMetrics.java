@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.flowcontrol;
 
+import io.jarnetes.base.BargingLock;
 import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.base.metrics.Metrics.Counter;
 import io.jarnetes.base.metrics.Metrics.Family;
@@ -21,7 +22,7 @@ final class FlowMetrics {
     private static final String AVAILABLE =
             " bound on number of execution seats available to each priority level";
 
-    private final Object lock;
+    private final BargingLock lock;
     private final Map<List<String>, Series> known = new HashMap<>();
     private final Family<Counter> dispatched;
     private final Family<Counter> rejected;
@@ -37,7 +38,7 @@ final class FlowMetrics {
     /**
      * @param lock held whenever requests come and go, so that plain numbers are enough for counting
      */
-    FlowMetrics(Metrics metrics, Object lock) {
+    FlowMetrics(Metrics metrics, BargingLock lock) {
         this.lock = lock;
         String start = "apiserver_flowcontrol_";
         dispatched =
@@ -156,9 +157,7 @@ final class FlowMetrics {
         }
 
         private long read(LongSupplier number) {
-            synchronized (lock) {
-                return number.getAsLong();
-            }
+            return lock.get(number::getAsLong);
         }
 
         void queued(int more) {

@@ -49,7 +49,8 @@ public final class EtcdProbe {
         if (current.answer.isDone()) {
             CompletableFuture<Void> answer = new CompletableFuture<>();
             current = new Asked(answer, System.nanoTime());
-            Thread.ofVirtual()
+            Thread.ofPlatform()
+                    .daemon()
                     .name("etcd-health")
                     .start(() -> {
                         try {

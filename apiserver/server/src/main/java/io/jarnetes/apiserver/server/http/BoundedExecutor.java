@@ -1,16 +1,16 @@
 package io.jarnetes.apiserver.server.http;
 
-import java.util.concurrent.Executor;
+import io.netty.handler.codec.http.HttpRequest;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 
 /** Runs a limited number of tasks at a time and refuses more. */
-final class BoundedExecutor implements Executor {
+final class BoundedExecutor implements RequestExecutor {
 
-    private final Executor executor;
+    private final RequestExecutor executor;
     private final Semaphore free;
 
-    BoundedExecutor(Executor executor, int limit) {
+    BoundedExecutor(RequestExecutor executor, int limit) {
         this.executor = executor;
         this.free = new Semaphore(limit);
     }
@@ -19,16 +19,18 @@ final class BoundedExecutor implements Executor {
      * @throws RejectedExecutionException when too many are running
      */
     @Override
-    public void execute(Runnable task) {
+    public void execute(HttpRequest request, Runnable task) {
         if (!free.tryAcquire()) {
             throw new RejectedExecutionException("too many concurrent requests on one connection");
         }
-        executor.execute(() -> {
-            try {
-                task.run();
-            } finally {
-                free.release();
-            }
-        });
+        executor.execute(
+                request,
+                () -> {
+                    try {
+                        task.run();
+                    } finally {
+                        free.release();
+                    }
+                });
     }
 }

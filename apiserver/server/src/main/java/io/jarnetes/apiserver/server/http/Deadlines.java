@@ -33,18 +33,29 @@ public final class Deadlines implements AutoCloseable {
         private final Exchange exchange;
         private final Thread server;
         private final long nanos;
+        private boolean served;
 
         private Entry(Exchange exchange, Thread server, long nanos) {
             this.exchange = exchange;
             this.server = server;
             this.nanos = nanos;
         }
+
+        /** A platform thread goes on to serve other requests, which must not be interrupted. */
+        private synchronized void interrupt() {
+            if (!served) {
+                server.interrupt();
+            }
+        }
+
+        private synchronized void served() {
+            served = true;
+        }
     }
 
     @Inject
     public Deadlines(Supervisor supervisor) {
-        thread =
-                Thread.ofVirtual().name("request-deadlines").unstarted(supervisor.vital(this::run));
+        thread = supervisor.thread("request-deadlines", this::run);
     }
 
     public void start() {
@@ -66,7 +77,9 @@ public final class Deadlines implements AutoCloseable {
     }
 
     void remove(Entry entry) {
-        entries.remove(entry);
+        if (!entries.remove(entry)) {
+            entry.served();
+        }
     }
 
     private void run() {
@@ -80,7 +93,7 @@ public final class Deadlines implements AutoCloseable {
                     next = entry.nanos - next < 0 ? entry.nanos : next;
                 } else if (entries.remove(entry)) {
                     entry.exchange.timeOut();
-                    entry.server.interrupt();
+                    entry.interrupt();
                 }
             }
             wakesAt = next;

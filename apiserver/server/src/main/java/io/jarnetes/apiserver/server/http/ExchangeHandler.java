@@ -26,7 +26,6 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +53,7 @@ final class ExchangeHandler extends ChannelInboundHandlerAdapter {
 
     private final Connection connection;
     private final Application application;
-    private final Executor executor;
+    private final RequestExecutor executor;
     private final InFlight inFlight;
     private final Queue<HttpObject> waiting = new ArrayDeque<>();
 
@@ -65,7 +64,10 @@ final class ExchangeHandler extends ChannelInboundHandlerAdapter {
     private @Nullable Exchange current;
 
     ExchangeHandler(
-            Connection connection, Application application, Executor executor, InFlight inFlight) {
+            Connection connection,
+            Application application,
+            RequestExecutor executor,
+            InFlight inFlight) {
         this.connection = connection;
         this.application = application;
         this.executor = executor;
@@ -186,15 +188,17 @@ final class ExchangeHandler extends ChannelInboundHandlerAdapter {
         current = exchange;
         inFlight.add(exchange);
         try {
-            executor.execute(() -> {
-                try {
-                    application.serve(exchange);
-                } catch (ResponseClosedException gone) {
-                    exchange.abort();
-                } finally {
-                    inFlight.remove(exchange);
-                }
-            });
+            executor.execute(
+                    request,
+                    () -> {
+                        try {
+                            application.serve(exchange);
+                        } catch (ResponseClosedException gone) {
+                            exchange.abort();
+                        } finally {
+                            inFlight.remove(exchange);
+                        }
+                    });
         } catch (RejectedExecutionException e) {
             inFlight.remove(exchange);
             Channel whole = context.channel().parent();

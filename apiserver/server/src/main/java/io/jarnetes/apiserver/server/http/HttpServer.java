@@ -49,7 +49,7 @@ public final class HttpServer implements AutoCloseable {
     private final Options options;
     private final Mapping<@Nullable String, SslContext> tls;
     private final Loops loops;
-    private final Executor executor;
+    private final RequestThreads executor;
     private final CompletableFuture<Application> application = new CompletableFuture<>();
     private final ChannelGroup connections =
             new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
@@ -58,7 +58,8 @@ public final class HttpServer implements AutoCloseable {
 
     /**
      * @param tls the context for each new connection, by the host that the client asks for
-     * @param executor runs the application, with one task for each request
+     * @param executor runs the application, with one task for each request but the urgent ones
+     *     ({@link RequestThreads})
      */
     public HttpServer(
             Options options,
@@ -68,7 +69,7 @@ public final class HttpServer implements AutoCloseable {
         this.options = options;
         this.tls = tls;
         this.loops = loops;
-        this.executor = executor;
+        this.executor = new RequestThreads(executor);
     }
 
     /**
@@ -157,6 +158,7 @@ public final class HttpServer implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         connections.close().awaitUninterruptibly();
+        executor.close();
     }
 
     @Override

@@ -18,7 +18,6 @@ import io.netty.handler.ssl.ApplicationProtocolNegotiationHandler;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.Executor;
 
 /** The pipelines: TLS, then by ALPN HTTP/1.1 or HTTP/2, then {@link ExchangeHandler}. */
 final class Protocols {
@@ -44,9 +43,10 @@ final class Protocols {
     private Protocols() {}
 
     /** The parts of the server that its connections need. */
-    record Server(Application application, Executor executor, InFlight inFlight, int maxStreams) {
+    record Server(
+            Application application, RequestExecutor executor, InFlight inFlight, int maxStreams) {
 
-        ExchangeHandler handler(Connection connection, Executor runner) {
+        ExchangeHandler handler(Connection connection, RequestExecutor runner) {
             return new ExchangeHandler(connection, application, runner, inFlight);
         }
     }
@@ -117,7 +117,8 @@ final class Protocols {
                         .maxConcurrentStreams(server.maxStreams())
                         .initialWindowSize(STREAM_WINDOW_BYTES)
                         .maxHeaderListSize(MAX_HEADER_BYTES);
-        Executor bounded = new BoundedExecutor(server.executor(), HANDLERS * server.maxStreams());
+        RequestExecutor bounded =
+                new BoundedExecutor(server.executor(), HANDLERS * server.maxStreams());
         ChannelInitializer<Channel> streams =
                 new ChannelInitializer<>() {
                     @Override

@@ -8,7 +8,8 @@
  * buffer.
  *
  * <p>Threads: event loops read and write sockets and never block; each request has a virtual thread
- * of its own.
+ * of its own, except that health checks and requests for one Lease run on a few platform threads
+ * ({@code RequestThreads}).
  */
 @NullMarked
 package io.jarnetes.apiserver.server.http;

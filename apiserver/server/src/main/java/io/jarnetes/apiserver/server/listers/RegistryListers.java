@@ -8,12 +8,14 @@ import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.storage.StoredObject;
+import io.jarnetes.base.BargingLock;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Reads through the registry's watch caches ({@code resourceVersion=0}), or directly from etcd. */
@@ -30,6 +32,7 @@ public final class RegistryListers implements Listers {
     private static final int TREES = 256;
 
     private final Registry registry;
+    private final BargingLock lock = new BargingLock();
 
     /** The parsed trees of the most recently read objects. A changed object is another key. */
     private final Map<StoredObject, ObjectNode> trees =
@@ -75,16 +78,12 @@ public final class RegistryListers implements Listers {
     }
 
     private ObjectNode tree(StoredObject object) {
-        synchronized (trees) {
-            ObjectNode known = trees.get(object);
-            if (known != null) {
-                return known;
-            }
+        ObjectNode known = lock.<@Nullable ObjectNode>get(() -> trees.get(object));
+        if (known != null) {
+            return known;
         }
         ObjectNode tree = object.tree();
-        synchronized (trees) {
-            trees.put(object, tree);
-        }
+        lock.run(() -> trees.put(object, tree));
         return tree;
     }
 

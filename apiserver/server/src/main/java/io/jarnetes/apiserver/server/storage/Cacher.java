@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.storage;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdFeed;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdKv;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.base.BargingLock;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import java.time.Duration;
@@ -10,8 +11,6 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +42,7 @@ final class Cacher implements EtcdFeed.Sink {
     private final ObjectDecoder decoder;
     private final Supervisor supervisor;
     private final Log log;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final BargingLock lock = new BargingLock();
     private final Watchers watchers = new Watchers();
     private final EventHistory history = new EventHistory();
     private final ArrayDeque<EtcdKv.Event> early = new ArrayDeque<>();
@@ -86,30 +85,21 @@ final class Cacher implements EtcdFeed.Sink {
 
     /** Whether the cache is loaded; never waits. */
     boolean ready() {
-        return locked(() -> state == State.READY);
+        return lock.get(() -> state == State.READY);
     }
 
     /** The cached object of a key, if the cache is loaded; may lag behind etcd. */
     @Nullable StoredObject peek(String key) {
-        return locked(() -> state == State.READY ? objects.get(key) : null);
+        return lock.get(() -> state == State.READY ? objects.get(key) : null);
     }
 
     int size() {
-        return locked(() -> objects.size());
+        return lock.get(() -> objects.size());
     }
 
     /** Whether the key has a value that isn't an object, as far as the cache knows. */
     boolean broken(String key) {
-        return locked(() -> broken.get(key) != null);
-    }
-
-    private <T extends @Nullable Object> T locked(Supplier<T> read) {
-        lock.lock();
-        try {
-            return read.get();
-        } finally {
-            lock.unlock();
-        }
+        return lock.get(() -> broken.get(key) != null);
     }
 
     /**
@@ -212,11 +202,11 @@ final class Cacher implements EtcdFeed.Sink {
     }
 
     private long loadedAt() {
-        return locked(() -> loadedAt);
+        return lock.get(() -> loadedAt);
     }
 
     private int turns() {
-        return locked(() -> turns);
+        return lock.get(() -> turns);
     }
 
     /**
@@ -299,7 +289,7 @@ final class Cacher implements EtcdFeed.Sink {
     }
 
     private long origin() {
-        return locked(() -> origin);
+        return lock.get(() -> origin);
     }
 
     /**

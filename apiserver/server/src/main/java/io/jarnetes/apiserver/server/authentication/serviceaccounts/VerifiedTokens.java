@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.authentication.serviceaccounts;
 
+import io.jarnetes.base.BargingLock;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -28,6 +29,7 @@ final class VerifiedTokens {
     private record Verified(JsonNode claims, long atNanos) {}
 
     private final LongSupplier nanoTime;
+    private final BargingLock lock = new BargingLock();
 
     /**
      * In the order in which they were checked. The keys are digests, because tokens are secrets.
@@ -43,20 +45,21 @@ final class VerifiedTokens {
      */
     @Nullable JsonNode claims(String token) {
         String digest = digest(token);
-        synchronized (tokens) {
-            forgetOld();
-            Verified verified = tokens.get(digest);
-            return verified == null ? null : verified.claims();
-        }
+        Verified verified =
+                lock.<@Nullable Verified>get(() -> {
+                    forgetOld();
+                    return tokens.get(digest);
+                });
+        return verified == null ? null : verified.claims();
     }
 
     void add(String token, JsonNode claims) {
         String digest = digest(token);
-        synchronized (tokens) {
+        lock.run(() -> {
             forgetOld();
             tokens.remove(digest);
             tokens.put(digest, new Verified(claims, nanoTime.getAsLong()));
-        }
+        });
     }
 
     private void forgetOld() {

@@ -36,10 +36,12 @@ public final class EventLeases {
     }
 
     /** A lease that lasts at least {@code ttlSeconds} from now; 0 for 0. */
-    public synchronized long lease(long ttlSeconds) {
-        if (ttlSeconds <= 0) {
-            return 0;
-        }
+    public long lease(long ttlSeconds) {
+        // Every write comes here, and must not wait for the lock while an event's lease is granted.
+        return ttlSeconds <= 0 ? 0 : shared(ttlSeconds);
+    }
+
+    private synchronized long shared(long ttlSeconds) {
         long now = nanoTime.getAsLong();
         long reuse = Math.min(reuseSeconds, ttlSeconds / REUSE_DIVISOR);
         long spareNanos = expiresAtNanos - now - TimeUnit.SECONDS.toNanos(ttlSeconds);
