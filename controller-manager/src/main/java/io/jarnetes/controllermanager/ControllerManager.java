@@ -1,8 +1,8 @@
 package io.jarnetes.controllermanager;
 
-import io.jarnetes.base.MonotonicClock;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.Supervisor;
+import io.jarnetes.base.Watchdog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.controllermanager.framework.Controller;
 import io.jarnetes.controllermanager.framework.ControllerContext;
@@ -52,10 +52,12 @@ public final class ControllerManager implements AutoCloseable {
     private final @Nullable ServiceAccountClients accounts;
     private final ControllerContext context;
     private final List<Controller> controllers = new ArrayList<>();
-    private final CompletableFuture<Void> leading = new CompletableFuture<>();
+
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
     private final @Nullable ServingEndpoint serving;
+    private final EventRecorder elections;
     private final Thread thread;
+    private final Thread starter;
 
     private ControllerManager(ControllerManagerConfig config, ServerTime time, Log log)
             throws IOException {
@@ -77,15 +79,22 @@ public final class ControllerManager implements AutoCloseable {
                         informers,
                         config.settings(),
                         time,
-                        new MonotonicClock(),
+                        Watchdog.clock(),
                         log,
                         supervisor);
         ServingConfig server = config.serving();
-        this.serving =
-                server == null
-                        ? null
-                        : ServingEndpoint.start(server, NAME, client, this::healthy, log);
-        this.thread = Thread.ofVirtual().name(NAME).unstarted(supervisor.vital(this::run));
+        try {
+            this.serving =
+                    server == null
+                            ? null
+                            : ServingEndpoint.start(server, NAME, client, this::healthy, log);
+        } catch (IOException | RuntimeException e) {
+            closeClients();
+            throw e;
+        }
+        this.elections = elections(config.leaderElection());
+        this.thread = supervisor.thread(NAME + "-election", this::run);
+        this.starter = Thread.ofVirtual().name(NAME).unstarted(supervisor.vital(this::lead));
     }
 
     private ServiceAccountClients accounts(ServerTime time) throws IOException {
@@ -140,14 +149,13 @@ public final class ControllerManager implements AutoCloseable {
         try {
             LeaderElector.Settings election = config.leaderElection();
             if (election == null) {
-                startControllers();
-                leading.complete(null);
+                starter.start();
                 return;
             }
             LeaderElector elector = new LeaderElector(client, election, clock, log);
             elector.acquire();
-            startControllers();
-            leading.complete(null);
+            // On a slow machine, starting the controllers takes longer than the lease lasts.
+            starter.start();
             announce(elector, election.identity());
             elector.renew();
             log.error("leaderelection lost");
@@ -157,19 +165,24 @@ public final class ControllerManager implements AutoCloseable {
         }
     }
 
+    private void lead() {
+        try {
+            startControllers();
+        } catch (InterruptedException | StoppedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private EventRecorder elections(LeaderElector.@Nullable Settings election) {
+        String identity = election == null ? "" : election.identity();
+        return new EventRecorder(
+                client, EventRecorder.Style.CORE, NAME, identity, clock, log, supervisor);
+    }
+
     private void announce(LeaderElector elector, String identity) {
         KubeObject lease = elector.lease();
         if (lease != null) {
-            EventRecorder events =
-                    new EventRecorder(
-                            client,
-                            EventRecorder.Style.CORE,
-                            NAME,
-                            identity,
-                            clock,
-                            log,
-                            supervisor);
-            events.normal(lease, "LeaderElection", identity + " became leader");
+            elections.normal(lease, "LeaderElection", identity + " became leader");
         }
     }
 
@@ -183,6 +196,9 @@ public final class ControllerManager implements AutoCloseable {
         for (Catalog.Entry entry : Catalog.entries()) {
             if (enabled(entry)) {
                 synchronized (controllers) {
+                    if (closed) {
+                        return;
+                    }
                     controllers.add(entry.starter().start(context));
                 }
                 log.info("Started controller", "controller", entry.name());
@@ -253,14 +269,20 @@ public final class ControllerManager implements AutoCloseable {
     public void close() {
         closed = true;
         thread.interrupt();
+        starter.interrupt();
         synchronized (controllers) {
             controllers.forEach(Controller::close);
         }
+        elections.close();
         context.close();
         informers.close();
         if (serving != null) {
             serving.close();
         }
+        closeClients();
+    }
+
+    private void closeClients() {
         if (accounts != null) {
             accounts.close();
         }

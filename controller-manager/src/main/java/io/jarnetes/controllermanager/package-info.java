@@ -5,7 +5,8 @@
  * io.jarnetes.controllermanager.Catalog} lists them.
  *
  * <p>It uses only the Kubernetes API. Controllers start once the Lease is held; the program ends
- * when it is lost. Threads are virtual; two managers in one JVM share nothing.
+ * when it is lost. Threads are virtual, except for leader election and health checks; two managers
+ * in one JVM share nothing.
  */
 @NullMarked
 package io.jarnetes.controllermanager;

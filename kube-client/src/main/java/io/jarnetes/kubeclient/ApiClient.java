@@ -336,19 +336,48 @@ public final class ApiClient implements AutoCloseable {
 
     private ObjectNode send(
             String method, String path, String accept, String contentType, byte @Nullable [] body) {
-        byte[] response = exchange(method, path, accept, contentType, body);
+        return parse(method + " " + path, exchange(method, path, accept, contentType, body));
+    }
+
+    /**
+     * Sends a small request without blocking, and without waiting for a turn. The future completes
+     * on the network thread, so what depends on it must not block. It fails with {@link
+     * ApiException}.
+     */
+    public CompletableFuture<KubeObject> sendAsync(
+            String method, String path, @Nullable JsonNode object) {
+        String what = method + " " + path;
+        CompletableFuture<ClientResponse> sent =
+                http.send(
+                        request(
+                                method,
+                                path,
+                                JSON_TYPE,
+                                JSON_TYPE,
+                                object == null ? null : Json.bytes(object)));
+        return sent.copy()
+                .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .handle((response, failure) -> {
+                    if (failure != null) {
+                        sent.cancel(true);
+                        Throwable cause = failure.getCause();
+                        throw ApiException.unreachable(what, cause == null ? late(timeout) : cause);
+                    }
+                    return KubeObject.of(parse(what, body(response)));
+                });
+    }
+
+    private static ObjectNode parse(String what, byte[] response) {
         try {
             return Json.parse(response);
         } catch (IllegalArgumentException e) {
-            throw ApiException.unreachable(method + " " + path + ": invalid response", e);
+            throw ApiException.unreachable(what + ": invalid response", e);
         }
     }
 
     private byte[] exchange(
             String method, String path, String accept, String contentType, byte @Nullable [] body) {
-        ClientRequest request =
-                new ClientRequest(
-                        method, path, headers(accept, body == null ? null : contentType), body);
+        ClientRequest request = request(method, path, accept, contentType, body);
         ClientResponse response;
         awaitTurn();
         try {
@@ -356,6 +385,20 @@ public final class ApiClient implements AutoCloseable {
         } finally {
             turns.release();
         }
+        return body(response);
+    }
+
+    private ClientRequest request(
+            String method, String path, String accept, String contentType, byte @Nullable [] body) {
+        return new ClientRequest(
+                method, path, headers(accept, body == null ? null : contentType), body);
+    }
+
+    private static IOException late(Duration limit) {
+        return new IOException("no response within " + limit.toMillis() + " ms");
+    }
+
+    private static byte[] body(ClientResponse response) {
         if (!response.successful()) {
             throw failure(response.code(), response.body());
         }
@@ -380,8 +423,7 @@ public final class ApiClient implements AutoCloseable {
             throw new StoppedException();
         } catch (TimeoutException e) {
             future.cancel(true);
-            throw ApiException.unreachable(
-                    what, new IOException("no response within " + limit.toMillis() + " ms"));
+            throw ApiException.unreachable(what, late(limit));
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
             throw ApiException.unreachable(what, cause == null ? e : cause);

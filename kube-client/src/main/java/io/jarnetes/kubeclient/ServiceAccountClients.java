@@ -77,13 +77,17 @@ public final class ServiceAccountClients implements AutoCloseable {
         private String token = "";
         private Instant renewAt = Instant.MIN;
 
+        /** The same by the wall clock: a token also ages while the machine is suspended. */
+        private Instant renewAtTimeOfDay = Instant.MIN;
+
         Token(String account) {
             this.account = account;
         }
 
         @Override
         public synchronized String get() {
-            if (monotonic.instant().isBefore(renewAt)) {
+            if (monotonic.instant().isBefore(renewAt)
+                    && clock.instant().isBefore(renewAtTimeOfDay)) {
                 return token;
             }
             try {
@@ -116,6 +120,7 @@ public final class ServiceAccountClients implements AutoCloseable {
             Instant expires = answer.expires().orElse(now.plusSeconds(TOKEN_SECONDS));
             long life = Duration.between(now, expires).toMillis();
             renewAt = asked.plusMillis(life * 4 / 5);
+            renewAtTimeOfDay = now.plusMillis(life * 4 / 5);
             log.debug("Token for a service account", "account", account, "expires", expires);
         }
     }

@@ -1,6 +1,7 @@
 package io.jarnetes.node;
 
 import io.jarnetes.base.Rhythm;
+import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
@@ -10,16 +11,26 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.Lease;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Renews a node's Lease in kube-node-lease. Used by a single thread. */
+/**
+ * Renews a node's Lease in kube-node-lease. It never blocks, so one platform thread is the timer of
+ * a thousand nodes, and no beat waits for the virtual threads that run their pods.
+ */
 final class Heartbeat {
 
     private static final int LEASE_SECONDS = 40;
 
     /** A quarter of the lease's duration, as in kubelets. */
     private static final Duration PERIOD = Duration.ofSeconds(10);
+
+    /** A beat that gets no answer leaves time for another one before the Lease expires. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     /**
      * Nodes renew in up to this many groups, whose moments are also those of leader elections. One
@@ -35,38 +46,73 @@ final class Heartbeat {
     private final int group;
     private final Clock clock;
     private final Log log;
-    private @Nullable KubeObject lease;
+    private final Runnable onRenewal;
+    private volatile @Nullable KubeObject lease;
 
-    Heartbeat(ApiClient client, KubeObject node, int index, Clock clock, Log log) {
-        this.client = client;
+    /**
+     * @param onRenewal called after each beat that arrived; must not block
+     */
+    Heartbeat(
+            ApiClient client,
+            KubeObject node,
+            int index,
+            Clock clock,
+            Runnable onRenewal,
+            Log log) {
+        this.client = client.withTimeout(TIMEOUT);
         this.node = node;
         this.group = index / GROUP_SIZE % GROUPS;
         this.clock = clock;
+        this.onRenewal = onRenewal;
         this.log = log;
     }
 
-    /** The time until this node's next beat. */
-    Duration untilNext() {
-        return Rhythm.untilNext(PERIOD, PERIOD.dividedBy(GROUPS).multipliedBy(group));
+    /** Beats now, and then in the rhythm of this node's group until the timer is shut down. */
+    void start(ScheduledExecutorService timer, Supervisor supervisor) {
+        Runnable next = supervisor.vital(() -> start(timer, supervisor));
+        beat().whenComplete((done, failure) -> {
+            supervisor.check(failure);
+            Duration rest = Rhythm.untilNext(PERIOD, PERIOD.dividedBy(GROUPS).multipliedBy(group));
+            try {
+                timer.schedule(next, rest.toNanos(), TimeUnit.NANOSECONDS);
+            } catch (RejectedExecutionException e) {
+                // The nodes were closed.
+            }
+        });
     }
 
-    /** Renews the Lease once. After a failure, the next beat tries again. */
-    void beat() {
-        try {
-            KubeObject current = lease;
-            if (current == null) {
-                current =
-                        client.find(Resource.LEASES, Lease.NODE_NAMESPACE, node.name())
-                                .orElse(null);
+    /** Renews the Lease once. After a failure, the next beat reads it again. */
+    private CompletableFuture<KubeObject> beat() {
+        KubeObject known = lease;
+        CompletableFuture<KubeObject> written =
+                known != null
+                        ? update(known)
+                        : client.sendAsync("GET", path(), null)
+                                .thenCompose(this::update)
+                                .exceptionallyCompose(this::createIfMissing);
+        return written.whenComplete((renewed, failure) -> {
+            lease = renewed;
+            if (failure == null) {
+                onRenewal.run();
+            } else {
+                log.debug(
+                        "Failed to update lease", "node", node.name(), "err", failure.getMessage());
             }
-            lease =
-                    current == null
-                            ? client.create(Resource.LEASES, Lease.NODE_NAMESPACE, fresh())
-                            : client.update(Resource.LEASES, renewed(current));
-        } catch (ApiException e) {
-            lease = null;
-            log.debug("Failed to update lease", "node", node.name(), "err", e.getMessage());
-        }
+        });
+    }
+
+    private CompletableFuture<KubeObject> update(KubeObject current) {
+        return client.sendAsync("PUT", path(), renewed(current));
+    }
+
+    private CompletableFuture<KubeObject> createIfMissing(Throwable failure) {
+        return failure.getCause() instanceof ApiException e && e.notFound()
+                ? client.sendAsync("POST", Resource.LEASES.path(Lease.NODE_NAMESPACE), fresh())
+                : CompletableFuture.failedFuture(failure);
+    }
+
+    private String path() {
+        return Resource.LEASES.path(Lease.NODE_NAMESPACE, node.name());
     }
 
     private ObjectNode fresh() {
@@ -83,6 +129,10 @@ final class Heartbeat {
                                 "uid",
                                 node.uid()));
         return Json.of(
+                "apiVersion",
+                Resource.LEASES.apiVersion(),
+                "kind",
+                Resource.LEASES.kind(),
                 "metadata",
                 metadata,
                 "spec",

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -35,17 +36,15 @@ final class NodeAgent implements AutoCloseable {
     /** Faster attempts would only slow an API server that is starting. */
     private static final Duration RETRY = Duration.ofMillis(200);
 
-    /** How often a kubelet reports its whole status even if nothing has changed. */
-    private static final Duration STATUS_PERIOD = Duration.ofMinutes(5);
-
     private final SimulatedNode node;
-    private final String version;
+
     private final Clock clock;
     private final Clock monotonic;
     private final Log log;
     private final ApiClient client;
     private final EventRecorder events;
     private final NodeAddresses addresses;
+    private final NodeStatus nodeStatus;
     private final Informer pods;
     private final ReconcileLoop<String> loop;
 
@@ -62,12 +61,13 @@ final class NodeAgent implements AutoCloseable {
             SimulatedNode node,
             String version,
             ClientLoop network,
+            ScheduledExecutorService timer,
             ServerTime time,
             Log log,
             Supervisor supervisor)
             throws IOException {
         this.node = node;
-        this.version = version;
+
         this.clock = time.clock();
         this.monotonic = time.monotonic();
         this.log = log.with("node", node.name());
@@ -83,6 +83,8 @@ final class NodeAgent implements AutoCloseable {
                         log,
                         supervisor);
         this.addresses = new NodeAddresses(node.index());
+        this.nodeStatus =
+                new NodeStatus(client, node.name(), addresses.node(), version, time, this.log);
         this.pods =
                 new Informer(
                         client,
@@ -97,7 +99,7 @@ final class NodeAgent implements AutoCloseable {
         this.thread =
                 Thread.ofVirtual()
                         .name("node-" + node.name())
-                        .unstarted(supervisor.vital(this::run));
+                        .unstarted(supervisor.vital(() -> run(timer, supervisor)));
     }
 
     void start() {
@@ -109,25 +111,23 @@ final class NodeAgent implements AutoCloseable {
         return ready;
     }
 
-    private void run() {
+    private void run(ScheduledExecutorService timer, Supervisor supervisor) {
         try {
             KubeObject registered = register();
             ready.complete(null);
             log.info("Successfully registered node");
+            new Heartbeat(client, registered, node.index(), clock, nodeStatus::heard, log)
+                    .start(timer, supervisor);
             pods.handle(new PodHandler());
             pods.start();
             loop.start();
-            Heartbeat heartbeat = new Heartbeat(client, registered, node.index(), clock, log);
-            Instant reported = monotonic.instant();
-            while (true) {
-                heartbeat.beat();
-                if (reported.plus(STATUS_PERIOD).isBefore(monotonic.instant()) && reported()) {
-                    reported = monotonic.instant();
-                }
-                Thread.sleep(heartbeat.untilNext());
-            }
+            nodeStatus.keep();
         } catch (InterruptedException | StoppedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            // These may have been started after the node was closed.
+            loop.close();
+            pods.close();
         }
     }
 
@@ -146,50 +146,15 @@ final class NodeAgent implements AutoCloseable {
         ObjectNode object = NodeObject.registration(node.name());
         object.withObjectProperty("spec").put("podCIDR", addresses.podCidr());
         object.withObjectProperty("spec").withArrayProperty("podCIDRs").add(addresses.podCidr());
-        object.set("status", status(clock.instant()));
+        object.set("status", nodeStatus.ready(clock.instant()));
         try {
             return client.create(Resource.NODES, "", object);
         } catch (ApiException e) {
             if (!e.alreadyExists()) {
                 throw e;
             }
-            return report();
+            return nodeStatus.report();
         }
-    }
-
-    private ObjectNode status(Instant since) {
-        ObjectNode status =
-                NodeObject.status(node.name(), addresses.node(), version, clock.instant());
-        status.set("conditions", NodeObject.conditions(since, clock.instant()));
-        return status;
-    }
-
-    /**
-     * Writes the status; returns false if the API server couldn't be reached, so that it is tried
-     * again.
-     */
-    private boolean reported() {
-        try {
-            report();
-            return true;
-        } catch (ApiException e) {
-            log.error("Error updating node status, will retry", "err", e.getMessage());
-            return false;
-        }
-    }
-
-    /** Writes the whole status, and restores labels that were removed. */
-    private KubeObject report() {
-        KubeObject there = KubeObject.of(client.get(Resource.NODES.path("", node.name())));
-        Instant since =
-                there.conditionTrue("Ready")
-                        ? KubeObject.time(there.condition("Ready").lastTransitionTime())
-                                .orElse(clock.instant())
-                        : clock.instant();
-        return client.patch(
-                Resource.NODES.path("", node.name(), "status"),
-                ApiClient.Patch.STRATEGIC,
-                Json.of("status", status(since)));
     }
 
     private void reconcile(String key) {

@@ -2,6 +2,7 @@ package io.jarnetes.node;
 
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.Supervisor;
+import io.jarnetes.base.Watchdog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.KubeConfig;
 import io.jarnetes.kubeclient.http.ClientLoop;
@@ -11,6 +12,8 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +36,9 @@ public final class SimulatedNodes implements AutoCloseable {
 
     private final List<NodeAgent> agents = new ArrayList<>();
     private final CompletableFuture<Void> failed = new CompletableFuture<>();
+    private final ScheduledExecutorService heartbeats =
+            Executors.newSingleThreadScheduledExecutor(
+                    Thread.ofPlatform().name("node-heartbeats").daemon().factory());
     private @Nullable VolumeProvisioner provisioner;
     private volatile boolean closed;
 
@@ -45,6 +51,7 @@ public final class SimulatedNodes implements AutoCloseable {
      */
     public static SimulatedNodes start(SimulatedNodesConfig config, ServerTime time, Log log)
             throws IOException {
+        Watchdog.start();
         SimulatedNodes nodes = new SimulatedNodes();
         Supervisor supervisor = new Supervisor(log, failure -> nodes.fatal(failure, log));
         ClientLoop network = new ClientLoop();
@@ -52,7 +59,13 @@ public final class SimulatedNodes implements AutoCloseable {
             for (SimulatedNodesConfig.SimulatedNode node : config.nodes()) {
                 nodes.agents.add(
                         new NodeAgent(
-                                node, config.kubeletVersion(), network, time, log, supervisor));
+                                node,
+                                config.kubeletVersion(),
+                                network,
+                                nodes.heartbeats,
+                                time,
+                                log,
+                                supervisor));
             }
         } catch (IOException e) {
             nodes.close();
@@ -146,6 +159,7 @@ public final class SimulatedNodes implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
+        heartbeats.shutdownNow();
         agents.forEach(NodeAgent::close);
         if (provisioner != null) {
             provisioner.close();

@@ -25,8 +25,8 @@
  * provisioner like any other.
  *
  * <p>Each node acts as {@code system:node:<name>} with its own client certificate, and is
- * authorised as such. Threads are virtual: an informer, a heartbeat and a few pod workers for each
- * node.
+ * authorised as such. Each node has virtual threads for its informer, its status and a few pod
+ * workers. All nodes share a network thread and a platform thread that times their heartbeats.
  */
 @NullMarked
 package io.jarnetes.node;

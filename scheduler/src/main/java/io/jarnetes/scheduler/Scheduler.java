@@ -2,6 +2,7 @@ package io.jarnetes.scheduler;
 
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.Supervisor;
+import io.jarnetes.base.Watchdog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.EventRecorder;
@@ -47,11 +48,11 @@ public final class Scheduler implements AutoCloseable {
     private final EventRecorder events;
     private final EventRecorder elections;
     private final @Nullable ServingEndpoint serving;
-    private final CompletableFuture<Void> leading = new CompletableFuture<>();
+
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
     private final Thread main;
     private final Thread flusher;
-    private @Nullable Thread cycles;
+    private volatile @Nullable Thread cycles;
 
     private Scheduler(SchedulerConfig config, ServerTime time, Log log) throws IOException {
         this.config = config;
@@ -86,11 +87,17 @@ public final class Scheduler implements AutoCloseable {
                         log,
                         supervisor);
         ServingConfig server = config.serving();
-        this.serving =
-                server == null
-                        ? null
-                        : ServingEndpoint.start(server, NAME, client, () -> !lost.isDone(), log);
-        this.main = Thread.ofVirtual().name(NAME).unstarted(supervisor.vital(this::run));
+        try {
+            this.serving =
+                    server == null
+                            ? null
+                            : ServingEndpoint.start(
+                                    server, NAME, client, () -> !lost.isDone(), log);
+        } catch (IOException | RuntimeException e) {
+            closeClients();
+            throw e;
+        }
+        this.main = supervisor.thread(NAME + "-election", this::run);
         this.flusher =
                 Thread.ofVirtual().name(NAME + "-flush").unstarted(supervisor.vital(this::flush));
     }
@@ -102,6 +109,7 @@ public final class Scheduler implements AutoCloseable {
      */
     public static Scheduler start(SchedulerConfig config, ServerTime time, Log log)
             throws IOException {
+        Watchdog.start();
         Scheduler scheduler = new Scheduler(config, time, log);
         scheduler.main.start();
         scheduler.flusher.start();
@@ -143,6 +151,28 @@ public final class Scheduler implements AutoCloseable {
                 // Informers that began before the API server is up would back off for seconds.
                 elector.acquire(() -> watch.follow(informers));
             }
+            // On a slow machine, filling the cache takes longer than the lease lasts.
+            Thread started =
+                    Thread.ofVirtual()
+                            .name(NAME + "-cycles")
+                            .start(supervisor.vital(() -> schedule(nominator, profiles)));
+            cycles = started;
+            if (closed) {
+                started.interrupt();
+            }
+            if (election != null && elector != null) {
+                announce(elector, election.identity());
+                elector.renew();
+                log.error("Leaderelection lost");
+                lost.complete(null);
+            }
+        } catch (InterruptedException | StoppedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void schedule(Nominator nominator, Map<String, Profile> profiles) {
+        try {
             SchedulingLoop loop =
                     new SchedulingLoop(
                             client,
@@ -161,16 +191,9 @@ public final class Scheduler implements AutoCloseable {
             informers.of(Resource.PERSISTENT_VOLUMES).awaitSynced();
             informers.of(Resource.STORAGE_CLASSES).awaitSynced();
             informers.of(Resource.PODS).awaitSynced();
-            cycles = Thread.ofVirtual().name(NAME + "-cycles").start(supervisor.vital(loop));
-            leading.complete(null);
-            if (election != null && elector != null) {
-                announce(elector, election.identity());
-                elector.renew();
-                log.error("Leaderelection lost");
-                lost.complete(null);
-            }
-        } catch (InterruptedException | StoppedException e) {
-            Thread.currentThread().interrupt();
+            loop.run();
+        } catch (StoppedException e) {
+            // The scheduler was closed.
         }
     }
 
@@ -206,12 +229,16 @@ public final class Scheduler implements AutoCloseable {
         if (running != null) {
             running.interrupt();
         }
-        events.close();
-        elections.close();
-        informers.close();
         if (serving != null) {
             serving.close();
         }
+        closeClients();
+    }
+
+    private void closeClients() {
+        events.close();
+        elections.close();
+        informers.close();
         client.close();
     }
 }

@@ -44,7 +44,7 @@ public final class ControllerContext implements AutoCloseable {
      * @param manager the manager's own client
      * @param time the time by which controllers act, and that they write into objects
      * @param monotonic for what programs expect of each other, such as heartbeats: {@link
-     *     io.jarnetes.base.MonotonicClock}
+     *     io.jarnetes.base.Watchdog#clock}
      */
     public ControllerContext(
             Function<String, ApiClient> clients,
@@ -156,7 +156,9 @@ public final class ControllerContext implements AutoCloseable {
         return clock;
     }
 
-    /** A clock for durations: the wall clock may be set at any time. */
+    /**
+     * A clock for durations. Neither setting the wall clock nor a pause of the process moves it.
+     */
     public Clock monotonic() {
         return monotonic;
     }

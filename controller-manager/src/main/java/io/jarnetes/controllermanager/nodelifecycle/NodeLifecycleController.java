@@ -31,7 +31,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Checks a node when it changes, and every five seconds. A node is silent when neither its Lease
- * nor its Ready heartbeat changed for the grace period, by this controller's own clock.
+ * nor its Ready heartbeat changed for the grace period, by this controller's own clock, which
+ * doesn't count the time in which the process stood still.
  */
 public final class NodeLifecycleController {
 
@@ -45,14 +46,24 @@ public final class NodeLifecycleController {
                     "kubernetes.io/os", "beta.kubernetes.io/os",
                     "kubernetes.io/arch", "beta.kubernetes.io/arch");
 
-    /** When this controller last saw a change in a node's Lease or heartbeat. */
-    private record Seen(String lease, String heartbeat, Instant at) {}
+    /**
+     * When this controller last saw a change in a node's Lease or heartbeat.
+     *
+     * @param lease the renewal time that the informer showed
+     * @param stored the renewal time that was last read from the API server
+     */
+    private record Seen(String lease, String stored, String heartbeat, Instant at) {
+        Seen again(String storedNow, Instant now) {
+            return new Seen(lease, storedNow, heartbeat, now);
+        }
+    }
 
     private final Clock clock;
     private final Clock monotonic;
     private final Log log;
     private final Duration grace;
     private final ApiClient client;
+    private final ApiClient manager;
     private final EventRecorder events;
     private final Informer nodes;
     private final Informer pods;
@@ -87,6 +98,7 @@ public final class NodeLifecycleController {
         this.period = context.settings().get(Tunable.NODE_MONITOR_PERIOD);
         this.disruption = new Disruption(context.settings());
         this.client = context.client(ACCOUNT);
+        this.manager = context.manager();
         this.events = context.events(ACCOUNT, ACCOUNT);
         this.nodes = context.informer(Resource.NODES);
         this.pods = context.informer(Resource.PODS);
@@ -139,7 +151,10 @@ public final class NodeLifecycleController {
             return;
         }
         keyed.addAfter(name, Rhythm.untilNext(period, monotonic));
-        boolean lost = silent(node) && !node.condition("Ready").status().equals("Unknown");
+        boolean lost =
+                silent(node)
+                        && !node.condition("Ready").status().equals("Unknown")
+                        && confirmedSilent(name);
         if (lost) {
             node = markUnknown(node);
         }
@@ -169,7 +184,7 @@ public final class NodeLifecycleController {
                             + " mode");
             // No node could be heard in that time, so none counts as silent.
             Instant again = monotonic.instant();
-            seen.replaceAll((silent, last) -> new Seen(last.lease(), last.heartbeat(), again));
+            seen.replaceAll((silent, last) -> last.again(last.stored(), again));
         }
     }
 
@@ -252,8 +267,42 @@ public final class NodeLifecycleController {
                                                 && before.lease().equals(lease)
                                                 && before.heartbeat().equals(heartbeat)
                                         ? before
-                                        : new Seen(lease, heartbeat, now));
+                                        : new Seen(lease, lease, heartbeat, now));
         return last.at().plus(ready.exists() ? grace : startupGrace).isBefore(now);
+    }
+
+    /**
+     * Asks the API server whether the node's Lease is really unchanged, because on a busy machine
+     * the informer can be far behind. If it has changed, the grace period begins again. It does so
+     * too if the server doesn't answer, since the node then can't renew its Lease either.
+     */
+    private boolean confirmedSilent(String name) {
+        Seen last = seen.get(name);
+        if (last == null) {
+            return false;
+        }
+        String stored = last.stored();
+        try {
+            stored = storedRenewal(name);
+            if (stored.equals(last.stored())) {
+                return true;
+            }
+        } catch (ApiException e) {
+            log.error("Can't read the lease of a silent node", "node", name, "err", e.getMessage());
+        }
+        seen.replace(name, last.again(stored, monotonic.instant()));
+        return false;
+    }
+
+    /** Reads by a list, because the manager's role allows that for all Leases, but not a get. */
+    private String storedRenewal(String name) {
+        String path =
+                Resource.LEASES.path(Lease.NODE_NAMESPACE)
+                        + "?fieldSelector=metadata.name%3D"
+                        + name;
+        return manager.get(path).path("items").path(0) instanceof ObjectNode lease
+                ? new Lease(KubeObject.of(lease)).renewTime()
+                : "";
     }
 
     private Node markUnknown(Node node) {

@@ -3,6 +3,7 @@ package io.jarnetes.controllermanager.nodelifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.controllermanager.framework.World;
+import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
@@ -197,5 +198,65 @@ class NodeLifecycleControllerTest {
                         world.events()
                                 .contains("TaintManagerEviction: Marking for deletion Pod ns/p"));
         assertThat(world.get(Resource.PODS, "q").deleting()).isFalse();
+    }
+
+    /** Lets the controller check node a, and waits until it has: each check restores a label. */
+    private void checked() {
+        world.edit(Resource.NODES, "a", "{metadata: {labels: {beta.kubernetes.io/os: none}}}");
+        world.until(
+                "a check",
+                () ->
+                        world.get(Resource.NODES, "a")
+                                .label("beta.kubernetes.io/os")
+                                .equals("linux"));
+    }
+
+    private String readiness() {
+        return world.get(Resource.NODES, "a").condition("Ready").status();
+    }
+
+    private void startWithOneNode() {
+        node("a", "True");
+        lease("a", 0);
+        world.caughtUp(Resource.NODES, Resource.LEASES);
+        world.start(NodeLifecycleController::start);
+        checked();
+    }
+
+    @Test
+    void anInformerThatIsBehindDoesNotKillALiveNode() {
+        startWithOneNode();
+        world.server().hold(Resource.LEASES);
+        lease("a", 50);
+        world.advance(Duration.ofSeconds(51));
+        checked();
+        assertThat(readiness()).isEqualTo("True");
+
+        world.advance(Duration.ofSeconds(51));
+        checked();
+        assertThat(readiness()).isEqualTo("Unknown");
+    }
+
+    @Test
+    void aNodeGetsAnotherGracePeriodIfLeasesCannotBeRead() {
+        startWithOneNode();
+        world.server()
+                .refuse(ask ->
+                        ask.resource().equals(Resource.LEASES)
+                                ? ApiException.of(504, Json.of("code", 504))
+                                : null);
+        world.advance(Duration.ofSeconds(51));
+        checked();
+        world.server().refuse(ask -> null);
+        checked();
+        assertThat(readiness()).isEqualTo("True");
+    }
+
+    @Test
+    void aSuspendedMachineKillsNoNode() {
+        startWithOneNode();
+        world.clock().advance(Duration.ofHours(8));
+        checked();
+        assertThat(readiness()).isEqualTo("True");
     }
 }

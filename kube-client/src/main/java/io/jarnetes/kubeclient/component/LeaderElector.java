@@ -1,7 +1,7 @@
 package io.jarnetes.kubeclient.component;
 
-import io.jarnetes.base.MonotonicClock;
 import io.jarnetes.base.Rhythm;
+import io.jarnetes.base.Watchdog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
@@ -18,7 +18,10 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Holds a Lease, so that only one of several instances works, as client-go's leader election does.
  * Another holder's lease counts as expired if it hasn't changed for its duration. That duration is
- * measured by our own monotonic clock, because the wall clock may be set at any time.
+ * measured by the time that this process has been running: the wall clock may be set at any time,
+ * and after a pause of the machine the holder must get a chance to renew.
+ *
+ * <p>Use it on a platform thread that does nothing else, so that no other work delays a renewal.
  */
 public final class LeaderElector {
 
@@ -70,7 +73,7 @@ public final class LeaderElector {
      * @param clock gives the times that are written into the Lease
      */
     public LeaderElector(ApiClient client, Settings settings, Clock clock, Log log) {
-        this(client, settings, clock, new MonotonicClock(), log);
+        this(client, settings, clock, Watchdog.clock(), log);
     }
 
     LeaderElector(ApiClient client, Settings settings, Clock clock, Clock monotonic, Log log) {

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
+import io.jarnetes.base.UrgentExecutor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.base.metrics.ProcessMetrics;
@@ -33,6 +34,7 @@ public final class ServingEndpoint implements AutoCloseable {
 
     private final HttpsServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final UrgentExecutor urgent = new UrgentExecutor("health-endpoint", threads);
     private final Metrics metrics = new Metrics();
     private final DelegatedAuth auth;
     private final BooleanSupplier healthy;
@@ -52,12 +54,14 @@ public final class ServingEndpoint implements AutoCloseable {
             throws IOException {
         HttpsServer server;
         try {
-            server = HttpsServer.create(new InetSocketAddress(config.address(), config.port()), 0);
+
             SSLContext context = SSLContext.getInstance("TLS");
             // No trust managers, since no client is asked for a certificate. With null, the JDK
             // would parse all authorities that it knows.
             context.init(
                     new ServingKeys[] {ServingKeys.of(config, name)}, new TrustManager[0], null);
+            // Bound last, so that a failure leaves no port open.
+            server = HttpsServer.create(new InetSocketAddress(config.address(), config.port()), 0);
             server.setHttpsConfigurator(new ChosenProtocol(context, config.protocol()));
         } catch (GeneralSecurityException e) {
             throw new IOException("the serving certificate can't be used: " + e.getMessage(), e);
@@ -72,7 +76,7 @@ public final class ServingEndpoint implements AutoCloseable {
         }
         ServingEndpoint endpoint = new ServingEndpoint(server, client, healthy);
         ProcessMetrics.register(endpoint.metrics);
-        server.setExecutor(endpoint.threads);
+        server.setExecutor(endpoint.urgent);
         server.createContext("/", endpoint::handle);
         server.start();
         log.info("Serving securely on " + config.address() + ":" + endpoint.port());
@@ -157,6 +161,7 @@ public final class ServingEndpoint implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
+        urgent.close();
         threads.shutdownNow();
     }
 }

@@ -3,15 +3,18 @@ package io.jarnetes.kubeclient.component;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.AwakeClock;
 import io.jarnetes.base.Eventually;
 import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.ApiClient;
+import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.FakeApiServer;
 import io.jarnetes.kubeclient.FakeStore;
 import io.jarnetes.kubeclient.ManualClock;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.StoppedException;
+import io.jarnetes.kubemodel.Json;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.time.Instant;
@@ -156,5 +159,47 @@ class LeaderElectorTest {
         waiting.join(Duration.ofSeconds(30));
         assertThat(said.toString(UTF_8))
                 .containsOnlyOnce("error retrieving resource lock kube-system/lock: ");
+    }
+
+    /** A request that was on its way when the process was stopped has timed out when it wakes. */
+    @Test
+    void aPauseDuringARenewalDoesNotCostTheLease() throws Exception {
+        LeaderElector holder =
+                new LeaderElector(
+                        client,
+                        new LeaderElector.Settings(
+                                "kube-system",
+                                "lock",
+                                "first",
+                                Duration.ofSeconds(15),
+                                Duration.ofSeconds(10),
+                                RETRY),
+                        wall,
+                        new AwakeClock(monotonic, Duration.ofSeconds(1)),
+                        Log.none());
+        holder.acquire();
+        AtomicInteger tries = new AtomicInteger();
+        server.refuse(ask -> {
+            if (tries.incrementAndGet() > 1) {
+                return null;
+            }
+            monotonic.advance(Duration.ofMinutes(2));
+            return ApiException.of(504, Json.of("code", 504));
+        });
+        FutureTask<Void> renewing =
+                new FutureTask<>(() -> {
+                    holder.renew();
+                    return null;
+                });
+        Thread.ofPlatform().daemon().start(renewing);
+        Eventually.until("further renewals", () -> tries.get() > 3 || renewing.isDone());
+        assertThat(renewing.isDone()).isFalse();
+
+        // A server that fails while the process runs still ends the leadership.
+        server.refuse(ask -> {
+            monotonic.advance(Duration.ofSeconds(1));
+            return ApiException.of(504, Json.of("code", 504));
+        });
+        Eventually.until("the lease to be lost", renewing::isDone);
     }
 }

@@ -1,0 +1,127 @@
+package io.jarnetes.node;
+
+import io.jarnetes.base.ServerTime;
+import io.jarnetes.base.log.Log;
+import io.jarnetes.kubeclient.ApiClient;
+import io.jarnetes.kubeclient.ApiException;
+import io.jarnetes.kubeclient.Resource;
+import io.jarnetes.kubemodel.Json;
+import io.jarnetes.kubemodel.KubeObject;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Reports a node's status: every five minutes, and as soon as the node is back after a silence in
+ * which it was declared dead. The node's thread writes; {@link #heard} is for any thread.
+ */
+final class NodeStatus {
+
+    /** How often a kubelet reports its whole status even if nothing has changed. */
+    private static final Duration PERIOD = Duration.ofMinutes(5);
+
+    /** A longer time between two heartbeats means that at least two are missing. */
+    private static final Duration SILENCE = Duration.ofSeconds(25);
+
+    /** The controller may have decided just before the first heartbeat, and write after it. */
+    private static final int CHECKS_AFTER_SILENCE = 2;
+
+    private final ApiClient client;
+    private final String name;
+    private final String address;
+    private final String version;
+    private final Clock clock;
+    private final Clock monotonic;
+    private final Log log;
+    private final Semaphore wanted = new Semaphore(0);
+    private final AtomicInteger checks = new AtomicInteger();
+    private volatile Instant reportedAt;
+
+    /** By the wall clock: only that shows how long the machine was suspended. */
+    private volatile Instant heardAt;
+
+    NodeStatus(
+            ApiClient client,
+            String name,
+            String address,
+            String version,
+            ServerTime time,
+            Log log) {
+        this.client = client;
+        this.name = name;
+        this.address = address;
+        this.version = version;
+        this.clock = time.clock();
+        this.monotonic = time.monotonic();
+        this.log = log;
+        this.reportedAt = monotonic.instant();
+        this.heardAt = clock.instant();
+    }
+
+    /** The status of a node that has been Ready since the given time. */
+    ObjectNode ready(Instant since) {
+        ObjectNode status = NodeObject.status(name, address, version, clock.instant());
+        status.set("conditions", NodeObject.conditions(since, clock.instant()));
+        return status;
+    }
+
+    /** Notes that a heartbeat has reached the API server. Never blocks. */
+    void heard() {
+        Instant now = clock.instant();
+        if (heardAt.plus(SILENCE).isBefore(now)) {
+            checks.set(CHECKS_AFTER_SILENCE);
+        }
+        heardAt = now;
+        if (checks.get() > 0 || due()) {
+            wanted.release();
+        }
+    }
+
+    private boolean due() {
+        return reportedAt.plus(PERIOD).isBefore(monotonic.instant());
+    }
+
+    /** Reports whenever it is necessary, until the thread is interrupted. */
+    void keep() throws InterruptedException {
+        while (true) {
+            wanted.acquire();
+            wanted.drainPermits();
+            try {
+                KubeObject there = read();
+                if (due() || there.condition("Ready").status().equals("Unknown")) {
+                    report(there);
+                }
+                checks.updateAndGet(left -> Math.max(0, left - 1));
+            } catch (ApiException e) {
+                log.error("Error updating node status, will retry", "err", e.getMessage());
+            }
+        }
+    }
+
+    /** Writes the whole status of a node that exists. */
+    KubeObject report() {
+        return report(read());
+    }
+
+    private KubeObject read() {
+        return KubeObject.of(client.get(Resource.NODES.path("", name)));
+    }
+
+    private KubeObject report(KubeObject there) {
+        Instant since =
+                there.conditionTrue("Ready")
+                        ? KubeObject.time(there.condition("Ready").lastTransitionTime())
+                                .orElse(clock.instant())
+                        : clock.instant();
+        KubeObject written =
+                client.patch(
+                        Resource.NODES.path("", name, "status"),
+                        ApiClient.Patch.STRATEGIC,
+                        Json.of("status", ready(since)));
+        reportedAt = monotonic.instant();
+        return written;
+    }
+}
