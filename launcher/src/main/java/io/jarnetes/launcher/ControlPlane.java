@@ -285,6 +285,10 @@ public final class ControlPlane implements AutoCloseable {
         return credentials.pki();
     }
 
+    Path dataDir() {
+        return directory.path();
+    }
+
     /** Whether etcd speaks plain HTTP. */
     public boolean insecureEtcd() {
         return options.insecureEtcd();

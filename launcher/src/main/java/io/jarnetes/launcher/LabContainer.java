@@ -1,0 +1,14 @@
+package io.jarnetes.launcher;
+
+/**
+ * Whether this process is the container of the lab {@code compose/06-all-in-one}. Its user is then
+ * on the host, which sees the data directory at a path that we don't know.
+ */
+final class LabContainer {
+
+    private LabContainer() {}
+
+    static boolean isThisProcess() {
+        return Boolean.parseBoolean(System.getenv("JARNETES_LAB"));
+    }
+}
