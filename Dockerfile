@@ -1,0 +1,45 @@
+# The image `jarnetes`, compiled from the sources: our programs with a Java runtime of their own, and
+# the tools that the lessons use. Everything else comes from Debian, for the architecture of the base
+# image. docs/CONTAINERS.md says how to use it.
+ARG JARNETES_BASE=debian:trixie-slim
+
+FROM ${JARNETES_BASE} AS jdk
+# The JDK's package needs the folder of manual pages, which slim images lack.
+RUN mkdir -p /usr/share/man/man1 && apt-get update \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
+      openjdk-25-jdk-headless maven
+
+# A checkout on Windows may have CRLF and no executable bits. This stage mends both, and the others
+# take their files from here, so each is built again only if its own files have changed.
+FROM ${JARNETES_BASE} AS sources
+COPY . /src
+RUN cd /src && grep -rlIZ "$(printf '\r')" . | xargs -0 -r sed -i 's/\r$//' \
+ && chmod -R u=rwX,go=rX . && chmod -R a+x hack compose/image docs/labs/member \
+ && mv compose/image /lab && mv docs/labs/member /lab/ && rm -r compose docs
+
+FROM jdk AS build
+COPY --from=sources /src /src
+WORKDIR /src
+SHELL ["/bin/bash", "-euo", "pipefail", "-c"]
+RUN --mount=type=cache,id=jarnetes-maven,target=/root/.m2,sharing=locked \
+    top=/src; . hack/lib/java; . hack/lib/build; need_java; build_jar
+# With a start-up cache for each program, caches would be most of the image.
+RUN top=/src; . hack/lib/java; . hack/lib/build; . hack/lib/bundle; need_java; bundle /opt/jarnetes up
+
+FROM ${JARNETES_BASE}
+RUN apt-get update \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
+      curl docker-cli jq kubectl less nano openssl procps socat \
+ && rm -rf /var/lib/apt/lists/* /var/cache/apt/*
+COPY --from=build /opt/jarnetes /opt/jarnetes
+COPY --from=sources /lab /opt/lab
+# A member without a volume writes to one of these folders, whichever user it runs as.
+RUN for program in /opt/jarnetes/bin/*; do ln -s /opt/lab/start "/usr/local/bin/${program##*/}"; done \
+ && ln -s /opt/lab/member /usr/local/bin/ && ln -s /opt/lab/health /opt/lab/start /opt/ \
+ && mkdir -p -m 1777 /data /etcd-data /etcd_data /var/lib/etcd && mkdir /var/lib/kubernetes
+WORKDIR /data
+# The limits are for a busy laptop: a program has ten minutes to start, and must then fail for a
+# minute before it counts as unhealthy.
+HEALTHCHECK --interval=3s --timeout=60s --start-period=10m --retries=20 CMD ["/opt/lab/health"]
+ENTRYPOINT ["/usr/local/bin/jarnetes"]
+CMD ["--help"]
