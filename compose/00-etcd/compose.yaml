@@ -1,12 +1,16 @@
 # One member of etcd, as in the workshop's first lab. Its data lie in the folder etcd0.
-#   docker compose up -d; etcdctl put foo "Hello World"; etcdctl get foo
 networks:
   etcd:
     name: etcd
 
+x-jarnetes: &jarnetes
+  image: jarnetes
+  pull_policy: never
+  networks: [etcd]
+
 services:
   etcd-0:
-    image: jarnetes
+    <<: *jarnetes
     container_name: etcd-0
     entrypoint: /usr/local/bin/etcd
     networks:
@@ -23,15 +27,37 @@ services:
       - --data-dir=/etcd_data
       - --initial-cluster-token=mys3cr3ttok3n
     volumes:
-      - etcd0:/etcd_data
+      - ./etcd0:/etcd_data
+      - etcd0:/volume
+      - .:/lab:ro
     ports:
-      - ${ETCD_0_PORT:-2379}:2379
+      - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_0_PORT:-2379}:2379
 
+  # Builds the image if there is none, and says what to type when the lab is ready.
+  guide:
+    <<: *jarnetes
+    build:
+      context: ../..
+      args: [JARNETES_BASE]
+      network: ${JARNETES_BUILD_NETWORK:-}
+    entrypoint: [/opt/lab/guide, "etcd-1:2379"]
+    environment:
+      NEXT: |
+        etcdctl put foo "Hello World"
+        etcdctl get foo
+
+  # docker compose run --rm tools
+  tools:
+    <<: *jarnetes
+    profiles: [tools]
+    entrypoint: /opt/lab/tools
+    environment:
+      ETCDCTL_ENDPOINTS: http://127.0.0.1:2379
+    volumes:
+      - .:/lab
+      - ${DOCKER_SOCKET:-/var/run/docker.sock}:/run/docker.sock
+
+# When one of these is removed, its member empties its folder at the next start.
 volumes:
   etcd0:
     name: etcd0
-    driver: local
-    driver_opts:
-      type: none
-      o: bind
-      device: etcd0

@@ -1,16 +1,21 @@
 # Three members of etcd; their data lie in the folders etcd1, etcd2 and etcd3. The host's ports 2379,
 # 2380 and 2381 are the client ports of etcd-1, -2, -3.
-#   docker compose up -d
-#   export ETCDCTL_ENDPOINTS=http://127.0.0.1:2379,http://127.0.0.1:2380,http://127.0.0.1:2381
-#   etcdctl endpoint status -w table
+#
+# A member that was removed from the cluster and added again doesn't come back with `docker start`:
+# --initial-cluster-state=new makes it take its old ID, which the others refuse. Delete its data, and
+# start it with `member join 3` or `CLUSTER_STATE=existing docker compose up -d etcd-3`.
 networks:
   etcd:
     name: etcd
 
-x-member: &member
+x-jarnetes: &jarnetes
   image: jarnetes
-  entrypoint: /usr/local/bin/etcd
+  pull_policy: never
   networks: [etcd]
+
+x-member: &member
+  <<: *jarnetes
+  entrypoint: /usr/local/bin/etcd
 
 services:
   etcd-1:
@@ -29,9 +34,11 @@ services:
       - --data-dir=/etcd_data
       - --initial-cluster-token=mys3cr3ttok3n
     volumes:
-      - etcd1:/etcd_data
+      - ./etcd1:/etcd_data
+      - etcd1:/volume
+      - .:/lab:ro
     ports:
-      - ${ETCD_1_PORT:-2379}:2379
+      - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_1_PORT:-2379}:2379
 
   etcd-2:
     <<: *member
@@ -49,9 +56,11 @@ services:
       - --data-dir=/etcd_data
       - --initial-cluster-token=mys3cr3ttok3n
     volumes:
-      - etcd2:/etcd_data
+      - ./etcd2:/etcd_data
+      - etcd2:/volume
+      - .:/lab:ro
     ports:
-      - ${ETCD_2_PORT:-2380}:2379
+      - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_2_PORT:-2380}:2379
 
   etcd-3:
     <<: *member
@@ -69,29 +78,41 @@ services:
       - --data-dir=/etcd_data
       - --initial-cluster-token=mys3cr3ttok3n
     volumes:
-      - etcd3:/etcd_data
+      - ./etcd3:/etcd_data
+      - etcd3:/volume
+      - .:/lab:ro
     ports:
-      - ${ETCD_3_PORT:-2381}:2379
+      - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_3_PORT:-2381}:2379
 
+  # Builds the image if there is none, and says what to type when the lab is ready.
+  guide:
+    <<: *jarnetes
+    build:
+      context: ../..
+      args: [JARNETES_BASE]
+      network: ${JARNETES_BUILD_NETWORK:-}
+    entrypoint: [/opt/lab/guide, "etcd-1:2379", "etcd-2:2379", "etcd-3:2379"]
+    environment:
+      NEXT: |
+        etcdctl member list
+        etcdctl endpoint status -w table
+
+  # docker compose run --rm tools
+  tools:
+    <<: *jarnetes
+    profiles: [tools]
+    entrypoint: /opt/lab/tools
+    environment:
+      ETCDCTL_ENDPOINTS: http://127.0.0.1:2379,http://127.0.0.1:2380,http://127.0.0.1:2381
+    volumes:
+      - .:/lab
+      - ${DOCKER_SOCKET:-/var/run/docker.sock}:/run/docker.sock
+
+# When one of these is removed, its member empties its folder at the next start.
 volumes:
   etcd1:
     name: etcd1
-    driver: local
-    driver_opts:
-      type: none
-      o: bind
-      device: etcd1
   etcd2:
     name: etcd2
-    driver: local
-    driver_opts:
-      type: none
-      o: bind
-      device: etcd2
   etcd3:
     name: etcd3
-    driver: local
-    driver_opts:
-      type: none
-      o: bind
-      device: etcd3

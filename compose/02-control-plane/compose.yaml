@@ -1,20 +1,38 @@
 # kube-apiserver, kube-controller-manager and kube-scheduler on the etcd of 01-etcd-cluster, by the
-# workshop's names, ports and flags; each sees the files that it needs, where the workshop has them.
-# The certificates are made once:
-#   mkdir certs; docker run --rm --user "$(id -u)" -v "$PWD/certs:/certs" jarnetes pki init --out /certs
-#   docker compose up -d
-#   kubectl --kubeconfig=certs/admin.kubeconfig cluster-info
+# workshop's names, ports and flags. The first start fills the folder certs; kubectl on the host
+# needs --kubeconfig=certs/admin.kubeconfig.
 networks:
   etcd:
     name: etcd
     external: true
 
+x-jarnetes: &jarnetes
+  image: jarnetes
+  pull_policy: never
+  networks: [etcd]
+
+x-component: &component
+  <<: *jarnetes
+  depends_on:
+    certs: {condition: service_completed_successfully}
+
 services:
+  # Creates the certificates and keys that are missing.
+  certs:
+    <<: *jarnetes
+    command: [pki, init, --out, /certs]
+    volumes:
+      - ${CERTS:-./certs}:/certs
+      - .:/lab:ro
+
   kube-apiserver:
-    image: jarnetes
+    <<: *component
     container_name: kube-apiserver
     entrypoint: /usr/local/bin/kube-apiserver
-    networks: [etcd]
+    networks:
+      etcd:
+        # 04-second-apiserver shares the usual name. This one reaches only the first server.
+        aliases: [kube-apiserver-0]
     command:
       - --bind-address=0.0.0.0
       - --client-ca-file=/var/lib/kubernetes/ca.crt
@@ -31,27 +49,15 @@ services:
       - --storage-media-type=application/json
       - --tls-cert-file=/var/lib/kubernetes/kube-api-server.crt
       - --tls-private-key-file=/var/lib/kubernetes/kube-api-server.key
-    secrets:
-      - source: ca.crt
-        target: /var/lib/kubernetes/ca.crt
-      - source: kube-api-server.crt
-        target: /var/lib/kubernetes/kube-api-server.crt
-      - source: kube-api-server.key
-        target: /var/lib/kubernetes/kube-api-server.key
-      - source: service-accounts.crt
-        target: /var/lib/kubernetes/service-accounts.crt
-      - source: service-accounts.key
-        target: /var/lib/kubernetes/service-accounts.key
-      - source: encryption-config.yaml
-        target: /var/lib/kubernetes/encryption-config.yaml
+    volumes:
+      - ${CERTS:-./certs}:/var/lib/kubernetes:ro
     ports:
-      - ${APISERVER_PORT:-6443}:6443
+      - ${LAB_ADDRESS:-127.0.0.1}:${APISERVER_PORT:-6443}:6443
 
   kube-controller-manager:
-    image: jarnetes
+    <<: *component
     container_name: kube-controller-manager
     entrypoint: /usr/local/bin/kube-controller-manager
-    networks: [etcd]
     command:
       - --cluster-cidr=10.200.0.0/16
       - --cluster-name=kubernetes
@@ -62,45 +68,49 @@ services:
       - --service-account-private-key-file=/var/lib/kubernetes/service-accounts.key
       - --service-cluster-ip-range=10.0.0.0/24
       - --use-service-account-credentials=true
-    secrets:
-      - source: ca.crt
-        target: /var/lib/kubernetes/ca.crt
-      - source: ca.key
-        target: /var/lib/kubernetes/ca.key
-      - source: service-accounts.key
-        target: /var/lib/kubernetes/service-accounts.key
-      - source: kube-controller-manager.kubeconfig
-        target: /var/lib/kubernetes/kube-controller-manager.kubeconfig
+    volumes:
+      - ${CERTS:-./certs}:/var/lib/kubernetes:ro
 
   kube-scheduler:
-    image: jarnetes
+    <<: *component
     container_name: kube-scheduler
     entrypoint: /usr/local/bin/kube-scheduler
-    networks: [etcd]
     command:
-      - --config=/var/lib/kubernetes/kube-scheduler.yaml
+      - --config=/etc/kubernetes/kube-scheduler.yaml
     volumes:
-      - ./kube-scheduler.yaml:/var/lib/kubernetes/kube-scheduler.yaml:ro
-    secrets:
-      - source: kube-scheduler.kubeconfig
-        target: /var/lib/kubernetes/kube-scheduler.kubeconfig
+      - ./kube-scheduler.yaml:/etc/kubernetes/kube-scheduler.yaml:ro
+      - ${CERTS:-./certs}:/var/lib/kubernetes:ro
 
-secrets:
-  ca.crt:
-    file: ${CERTS:-./certs}/ca.crt
-  ca.key:
-    file: ${CERTS:-./certs}/ca.key
-  kube-api-server.crt:
-    file: ${CERTS:-./certs}/kube-api-server.crt
-  kube-api-server.key:
-    file: ${CERTS:-./certs}/kube-api-server.key
-  service-accounts.crt:
-    file: ${CERTS:-./certs}/service-accounts.crt
-  service-accounts.key:
-    file: ${CERTS:-./certs}/service-accounts.key
-  encryption-config.yaml:
-    file: ${CERTS:-./certs}/encryption-config.yaml
-  kube-controller-manager.kubeconfig:
-    file: ${CERTS:-./certs}/kube-controller-manager.kubeconfig
-  kube-scheduler.kubeconfig:
-    file: ${CERTS:-./certs}/kube-scheduler.kubeconfig
+  # Builds the image if there is none, and says what to type when the lab is ready.
+  guide:
+    <<: *jarnetes
+    build:
+      context: ../..
+      args: [JARNETES_BASE]
+      network: ${JARNETES_BUILD_NETWORK:-}
+    entrypoint:
+      - /opt/lab/guide
+      - kube-apiserver:6443
+      - kube-scheduler:10259
+      # This exists once the controllers are working.
+      - /registry/configmaps/default/kube-root-ca.crt
+    environment:
+      NEXT: |
+        kubectl get namespaces
+        etcdctl get /registry/namespaces --prefix --keys-only
+      NOTE: |
+        Its objects are stored in 01-etcd-cluster, and stay until that lab starts over.
+      NEEDS: The lab 01-etcd-cluster has to run.
+
+  # docker compose run --rm tools
+  tools:
+    <<: *jarnetes
+    profiles: [tools]
+    entrypoint: /opt/lab/tools
+    environment:
+      ETCDCTL_ENDPOINTS: http://127.0.0.1:2379,http://127.0.0.1:2380,http://127.0.0.1:2381
+      KUBECONFIG: /certs/admin.kubeconfig
+    volumes:
+      - .:/lab
+      - ${CERTS:-./certs}:/certs:ro
+      - ${DOCKER_SOCKET:-/var/run/docker.sock}:/run/docker.sock

@@ -1,21 +1,30 @@
 # Three members of etcd that speak TLS to clients and to each other, and ask both for a certificate.
-# Names, ports and folders are those of 01-etcd-cluster. The certificates are made once:
-#   docker run --rm --user "$(id -u)" -v "$PWD/certs:/certs" jarnetes pki init --out /certs
-#   docker compose up -d
-#   export ETCDCTL_ENDPOINTS=https://127.0.0.1:2379,https://127.0.0.1:2380,https://127.0.0.1:2381
-#   export ETCDCTL_CACERT=certs/etcd/ca.crt
-#   export ETCDCTL_CERT=certs/etcd/healthcheck-client.crt ETCDCTL_KEY=certs/etcd/healthcheck-client.key
-#   etcdctl endpoint health
+# Names, ports and folders are those of 01-etcd-cluster. The first start fills the folder certs; the
+# service `tools` shows the variables that etcdctl needs.
 networks:
   etcd:
     name: etcd
 
-x-member: &member
+x-jarnetes: &jarnetes
   image: jarnetes
-  entrypoint: /usr/local/bin/etcd
+  pull_policy: never
   networks: [etcd]
 
+x-member: &member
+  <<: *jarnetes
+  entrypoint: /usr/local/bin/etcd
+  depends_on:
+    certs: {condition: service_completed_successfully}
+
 services:
+  # Creates the certificates and keys that are missing.
+  certs:
+    <<: *jarnetes
+    command: [pki, init, --out, /certs]
+    volumes:
+      - ${CERTS:-./certs}:/certs
+      - .:/lab:ro
+
   etcd-1:
     <<: *member
     container_name: etcd-1
@@ -41,9 +50,11 @@ services:
       - --peer-key-file=/certs/etcd/peer.key
     volumes:
       - ./etcd1:/etcd_data
+      - etcd1:/volume
+      - .:/lab:ro
       - ${CERTS:-./certs}:/certs:ro
     ports:
-      - ${ETCD_1_PORT:-2379}:2379
+      - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_1_PORT:-2379}:2379
 
   etcd-2:
     <<: *member
@@ -70,9 +81,11 @@ services:
       - --peer-key-file=/certs/etcd/peer.key
     volumes:
       - ./etcd2:/etcd_data
+      - etcd2:/volume
+      - .:/lab:ro
       - ${CERTS:-./certs}:/certs:ro
     ports:
-      - ${ETCD_2_PORT:-2380}:2379
+      - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_2_PORT:-2380}:2379
 
   etcd-3:
     <<: *member
@@ -99,6 +112,42 @@ services:
       - --peer-key-file=/certs/etcd/peer.key
     volumes:
       - ./etcd3:/etcd_data
+      - etcd3:/volume
+      - .:/lab:ro
       - ${CERTS:-./certs}:/certs:ro
     ports:
-      - ${ETCD_3_PORT:-2381}:2379
+      - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_3_PORT:-2381}:2379
+
+  # Builds the image if there is none, and says what to type when the lab is ready.
+  guide:
+    <<: *jarnetes
+    build:
+      context: ../..
+      args: [JARNETES_BASE]
+      network: ${JARNETES_BUILD_NETWORK:-}
+    entrypoint: [/opt/lab/guide, "etcd-1:2379", "etcd-2:2379", "etcd-3:2379"]
+    environment:
+      NEXT: |
+        etcdctl endpoint health
+        env | grep ETCDCTL
+
+  # docker compose run --rm tools
+  tools:
+    <<: *jarnetes
+    profiles: [tools]
+    entrypoint: /opt/lab/tools
+    environment:
+      ETCDCTL_ENDPOINTS: https://127.0.0.1:2379,https://127.0.0.1:2380,https://127.0.0.1:2381
+      ETCDCTL_CACERT: /certs/etcd/ca.crt
+      ETCDCTL_CERT: /certs/etcd/healthcheck-client.crt
+      ETCDCTL_KEY: /certs/etcd/healthcheck-client.key
+    volumes:
+      - .:/lab
+      - ${CERTS:-./certs}:/certs:ro
+      - ${DOCKER_SOCKET:-/var/run/docker.sock}:/run/docker.sock
+
+# When one of these is removed, its member empties its folder at the next start.
+volumes:
+  etcd1:
+  etcd2:
+  etcd3:

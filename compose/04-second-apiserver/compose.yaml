@@ -1,17 +1,19 @@
 # A second kube-apiserver beside that of 02-control-plane, on the same etcd and with the same
 # certificates. On the network it is kube-apiserver, too: controller-manager and scheduler reach the
 # one when the other stops. The host's port 6444 is its port.
-#   docker compose up -d
-#   export KUBECONFIG=../02-control-plane/certs/admin.kubeconfig
-#   kubectl --server=https://127.0.0.1:6444 get endpoints kubernetes
 networks:
   etcd:
     name: etcd
     external: true
 
+x-jarnetes: &jarnetes
+  image: jarnetes
+  pull_policy: never
+  networks: [etcd]
+
 services:
   kube-apiserver-1:
-    image: jarnetes
+    <<: *jarnetes
     container_name: kube-apiserver-1
     entrypoint: /usr/local/bin/kube-apiserver
     networks:
@@ -33,32 +35,33 @@ services:
       - --storage-media-type=application/json
       - --tls-cert-file=/var/lib/kubernetes/kube-api-server.crt
       - --tls-private-key-file=/var/lib/kubernetes/kube-api-server.key
-    secrets:
-      - source: ca.crt
-        target: /var/lib/kubernetes/ca.crt
-      - source: kube-api-server.crt
-        target: /var/lib/kubernetes/kube-api-server.crt
-      - source: kube-api-server.key
-        target: /var/lib/kubernetes/kube-api-server.key
-      - source: service-accounts.crt
-        target: /var/lib/kubernetes/service-accounts.crt
-      - source: service-accounts.key
-        target: /var/lib/kubernetes/service-accounts.key
-      - source: encryption-config.yaml
-        target: /var/lib/kubernetes/encryption-config.yaml
+    volumes:
+      - ${CERTS:-../02-control-plane/certs}:/var/lib/kubernetes:ro
     ports:
-      - ${APISERVER_1_PORT:-6444}:6443
+      - ${LAB_ADDRESS:-127.0.0.1}:${APISERVER_1_PORT:-6444}:6443
 
-secrets:
-  ca.crt:
-    file: ${CERTS:-../02-control-plane/certs}/ca.crt
-  kube-api-server.crt:
-    file: ${CERTS:-../02-control-plane/certs}/kube-api-server.crt
-  kube-api-server.key:
-    file: ${CERTS:-../02-control-plane/certs}/kube-api-server.key
-  service-accounts.crt:
-    file: ${CERTS:-../02-control-plane/certs}/service-accounts.crt
-  service-accounts.key:
-    file: ${CERTS:-../02-control-plane/certs}/service-accounts.key
-  encryption-config.yaml:
-    file: ${CERTS:-../02-control-plane/certs}/encryption-config.yaml
+  # Builds the image if there is none, and says what to type when the lab is ready.
+  guide:
+    <<: *jarnetes
+    build:
+      context: ../..
+      args: [JARNETES_BASE]
+      network: ${JARNETES_BUILD_NETWORK:-}
+    entrypoint: [/opt/lab/guide, "kube-apiserver-1:6443"]
+    environment:
+      NEXT: |
+        kubectl --server=https://127.0.0.1:6444 get endpointslices
+      NEEDS: The labs 01-etcd-cluster and 02-control-plane have to run.
+
+  # docker compose run --rm tools
+  tools:
+    <<: *jarnetes
+    profiles: [tools]
+    entrypoint: /opt/lab/tools
+    environment:
+      ETCDCTL_ENDPOINTS: http://127.0.0.1:2379,http://127.0.0.1:2380,http://127.0.0.1:2381
+      KUBECONFIG: /certs/admin.kubeconfig
+    volumes:
+      - .:/lab
+      - ${CERTS:-../02-control-plane/certs}:/certs:ro
+      - ${DOCKER_SOCKET:-/var/run/docker.sock}:/run/docker.sock

@@ -3,17 +3,20 @@
 # 2383 are their client ports.
 #   etcdctl member add etcd-4 --peer-urls=http://etcd-4:2380
 #   etcdctl member add etcd-5 --peer-urls=http://etcd-5:2380
-#   docker compose up -d
-#   etcdctl member list
+#   docker compose up
 networks:
   etcd:
     name: etcd
     external: true
 
-x-member: &member
+x-jarnetes: &jarnetes
   image: jarnetes
-  entrypoint: /usr/local/bin/etcd
+  pull_policy: never
   networks: [etcd]
+
+x-member: &member
+  <<: *jarnetes
+  entrypoint: /usr/local/bin/etcd
 
 services:
   etcd-4:
@@ -32,8 +35,10 @@ services:
       - --data-dir=/etcd_data
     volumes:
       - ./etcd4:/etcd_data
+      - etcd4:/volume
+      - .:/lab:ro
     ports:
-      - ${ETCD_4_PORT:-2382}:2379
+      - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_4_PORT:-2382}:2379
 
   etcd-5:
     <<: *member
@@ -51,5 +56,36 @@ services:
       - --data-dir=/etcd_data
     volumes:
       - ./etcd5:/etcd_data
+      - etcd5:/volume
+      - .:/lab:ro
     ports:
-      - ${ETCD_5_PORT:-2383}:2379
+      - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_5_PORT:-2383}:2379
+
+  # Builds the image if there is none, and says what to type when the lab is ready.
+  guide:
+    <<: *jarnetes
+    build:
+      context: ../..
+      args: [JARNETES_BASE]
+      network: ${JARNETES_BUILD_NETWORK:-}
+    entrypoint: [/opt/lab/guide, "etcd-4:2379", "etcd-5:2379"]
+    environment:
+      NEXT: |
+        etcdctl member list
+      NEEDS: Both members have to be announced before they start; see the top of compose.yaml.
+
+  # docker compose run --rm tools
+  tools:
+    <<: *jarnetes
+    profiles: [tools]
+    entrypoint: /opt/lab/tools
+    environment:
+      ETCDCTL_ENDPOINTS: http://127.0.0.1:2379,http://127.0.0.1:2380,http://127.0.0.1:2381
+    volumes:
+      - .:/lab
+      - ${DOCKER_SOCKET:-/var/run/docker.sock}:/run/docker.sock
+
+# When one of these is removed, its member empties its folder at the next start.
+volumes:
+  etcd4:
+  etcd5:

@@ -1,23 +1,73 @@
-# Everything in one container: three members of etcd, the control plane, two simulated nodes. The
-# data directory and the ports are the same inside and outside, so that its jarnetes.env is right for
-# both.
-#   docker compose up -d --wait
-#   . jarnetes-data/jarnetes.env
-#   kubectl get nodes; etcdctl member list
+# Everything in one container: three members of etcd, the control plane, two simulated nodes. Its
+# data lie in the folder jarnetes-data, or in the one that DATA names. The ports are the same inside
+# and outside, so that the kubeconfig is right for both.
+x-jarnetes: &jarnetes
+  image: jarnetes
+  pull_policy: never
+
 services:
   jarnetes:
-    image: jarnetes
+    <<: *jarnetes
     container_name: jarnetes
     command:
       - up
       - --bind-address=0.0.0.0
       - --apiserver-port=${APISERVER_PORT:-6443}
       - --etcd-client-ports=${ETCD_1_PORT:-2379},${ETCD_2_PORT:-22379},${ETCD_3_PORT:-32379}
-      - --data-dir=${DATA}
+      - --data-dir=/data/jarnetes-data
+    environment:
+      JARNETES_LAB: "true"
+      # A folder that you have named yourself is never emptied.
+      KEEP_DATA: ${DATA:-}
     volumes:
-      - ${DATA}:${DATA}
+      - ${DATA:-./jarnetes-data}:/data/jarnetes-data
+      - data:/volume
+      - .:/lab:ro
     ports:
-      - ${APISERVER_PORT:-6443}:${APISERVER_PORT:-6443}
-      - ${ETCD_1_PORT:-2379}:${ETCD_1_PORT:-2379}
-      - ${ETCD_2_PORT:-22379}:${ETCD_2_PORT:-22379}
-      - ${ETCD_3_PORT:-32379}:${ETCD_3_PORT:-32379}
+      - ${LAB_ADDRESS:-127.0.0.1}:${APISERVER_PORT:-6443}:${APISERVER_PORT:-6443}
+      - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_1_PORT:-2379}:${ETCD_1_PORT:-2379}
+      - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_2_PORT:-22379}:${ETCD_2_PORT:-22379}
+      - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_3_PORT:-32379}:${ETCD_3_PORT:-32379}
+
+  # Builds the image if there is none, and says what to type when the lab is ready.
+  guide:
+    <<: *jarnetes
+    build:
+      context: ../..
+      args: [JARNETES_BASE]
+      network: ${JARNETES_BUILD_NETWORK:-}
+    entrypoint: [/opt/lab/guide, "jarnetes:${APISERVER_PORT:-6443}", "/data/jarnetes-data/jarnetes.env"]
+    environment:
+      NEXT: |
+        kubectl get nodes
+        etcdctl get /registry/namespaces --prefix --keys-only
+      NOTE: |
+        With kubectl and etcdctl of your own, begin with: . ${DATA:-./jarnetes-data}/jarnetes.env
+      SETTLE_SECONDS: 1
+    volumes:
+      - ${DATA:-./jarnetes-data}:/data/jarnetes-data:ro
+
+  # docker compose run --rm tools
+  tools:
+    <<: *jarnetes
+    profiles: [tools]
+    entrypoint: /opt/lab/tools
+    environment:
+      FORWARD: >-
+        ${APISERVER_PORT:-6443}=jarnetes:${APISERVER_PORT:-6443}
+        ${ETCD_1_PORT:-2379}=jarnetes:${ETCD_1_PORT:-2379}
+        ${ETCD_2_PORT:-22379}=jarnetes:${ETCD_2_PORT:-22379}
+        ${ETCD_3_PORT:-32379}=jarnetes:${ETCD_3_PORT:-32379}
+      KUBECONFIG: /data/jarnetes-data/pki/admin.kubeconfig
+      ETCDCTL_ENDPOINTS: https://127.0.0.1:${ETCD_1_PORT:-2379},https://127.0.0.1:${ETCD_2_PORT:-22379},https://127.0.0.1:${ETCD_3_PORT:-32379}
+      ETCDCTL_CACERT: /data/jarnetes-data/pki/etcd/ca.crt
+      ETCDCTL_CERT: /data/jarnetes-data/pki/etcd/healthcheck-client.crt
+      ETCDCTL_KEY: /data/jarnetes-data/pki/etcd/healthcheck-client.key
+    volumes:
+      - .:/lab
+      - ${DATA:-./jarnetes-data}:/data/jarnetes-data
+      - ${DOCKER_SOCKET:-/var/run/docker.sock}:/run/docker.sock
+
+# When this is removed, the next start empties the folder jarnetes-data.
+volumes:
+  data:

@@ -1,11 +1,15 @@
 # Prometheus and Grafana for the members of 01-etcd-cluster, and for the control plane of
 # 02-control-plane where that runs. The dashboards are at http://127.0.0.1:3000, whose administrator
 # is admin with the password admin; Prometheus itself is at http://127.0.0.1:9090.
-#   docker compose up -d
 networks:
   etcd:
     name: etcd
     external: true
+
+x-jarnetes: &jarnetes
+  image: jarnetes
+  pull_policy: never
+  networks: [etcd]
 
 services:
   prometheus:
@@ -18,7 +22,7 @@ services:
       - ./prometheus:/etc/prometheus:ro
       - ${CERTS:-../02-control-plane/certs}:/certs:ro
     ports:
-      - ${PROMETHEUS_PORT:-9090}:9090
+      - ${LAB_ADDRESS:-127.0.0.1}:${PROMETHEUS_PORT:-9090}:9090
 
   grafana:
     image: grafana/grafana:9.1.7
@@ -31,4 +35,31 @@ services:
       - ./grafana/provisioning:/etc/grafana/provisioning:ro
       - ./grafana/dashboards:/var/lib/grafana/dashboards:ro
     ports:
-      - ${GRAFANA_PORT:-3000}:3000
+      - ${LAB_ADDRESS:-127.0.0.1}:${GRAFANA_PORT:-3000}:3000
+
+  # Builds the image if there is none, and says what to type when the lab is ready.
+  guide:
+    <<: *jarnetes
+    build:
+      context: ../..
+      args: [JARNETES_BASE]
+      network: ${JARNETES_BUILD_NETWORK:-}
+    entrypoint: [/opt/lab/guide, "prometheus:9090", "grafana:3000"]
+    environment:
+      NEXT: |
+        for n in $$(seq 100); do etcdctl put key$$n $$n; done
+      NOTE: |
+        Watch the dashboards at http://127.0.0.1:${GRAFANA_PORT:-3000}.
+
+  # docker compose run --rm tools
+  tools:
+    <<: *jarnetes
+    profiles: [tools]
+    entrypoint: /opt/lab/tools
+    environment:
+      ETCDCTL_ENDPOINTS: http://127.0.0.1:2379,http://127.0.0.1:2380,http://127.0.0.1:2381
+      KUBECONFIG: /certs/admin.kubeconfig
+    volumes:
+      - .:/lab
+      - ${CERTS:-../02-control-plane/certs}:/certs:ro
+      - ${DOCKER_SOCKET:-/var/run/docker.sock}:/run/docker.sock

@@ -1,12 +1,18 @@
-# Upstream's etcd instead of ours: the cluster of 01-etcd-cluster by the same flags, with data of its
-# own. 02-control-plane runs on it as on ours.
-#   docker compose up -d
+# Upstream's etcd instead of ours: the cluster of 01-etcd-cluster by the same flags. 02-control-plane
+# runs on it as on ours. Its image runs as root, so its data lie in volumes: you couldn't delete what
+# it writes into a folder.
 networks:
   etcd:
     name: etcd
 
+x-jarnetes: &jarnetes
+  image: jarnetes
+  pull_policy: never
+  networks: [etcd]
+
 x-upstream: &upstream
   image: quay.io/coreos/etcd:v3.5.15
+  pull_policy: if_not_present
 
 services:
   etcd-1:
@@ -14,38 +20,52 @@ services:
     extends:
       file: ../01-etcd-cluster/compose.yaml
       service: etcd-1
+    volumes:
+      - etcd1:/etcd_data
 
   etcd-2:
     <<: *upstream
     extends:
       file: ../01-etcd-cluster/compose.yaml
       service: etcd-2
+    volumes:
+      - etcd2:/etcd_data
 
   etcd-3:
     <<: *upstream
     extends:
       file: ../01-etcd-cluster/compose.yaml
       service: etcd-3
+    volumes:
+      - etcd3:/etcd_data
+
+  # Builds the image if there is none, and says what to type when the lab is ready.
+  guide:
+    <<: *jarnetes
+    build:
+      context: ../..
+      args: [JARNETES_BASE]
+      network: ${JARNETES_BUILD_NETWORK:-}
+    entrypoint: [/opt/lab/guide, "etcd-1:2379", "etcd-2:2379", "etcd-3:2379"]
+    environment:
+      NEXT: |
+        etcdctl endpoint status -w table
+
+  # docker compose run --rm tools
+  tools:
+    <<: *jarnetes
+    profiles: [tools]
+    entrypoint: /opt/lab/tools
+    environment:
+      ETCDCTL_ENDPOINTS: http://127.0.0.1:2379,http://127.0.0.1:2380,http://127.0.0.1:2381
+    volumes:
+      - .:/lab
+      - ${DOCKER_SOCKET:-/var/run/docker.sock}:/run/docker.sock
 
 volumes:
   etcd1:
     name: upstream-etcd1
-    driver: local
-    driver_opts:
-      type: none
-      o: bind
-      device: etcd1
   etcd2:
     name: upstream-etcd2
-    driver: local
-    driver_opts:
-      type: none
-      o: bind
-      device: etcd2
   etcd3:
     name: upstream-etcd3
-    driver: local
-    driver_opts:
-      type: none
-      o: bind
-      device: etcd3

@@ -10,18 +10,21 @@ networks:
 services:
   kube-apiserver:
     image: registry.k8s.io/kube-apiserver:v1.31.0
+    pull_policy: if_not_present
     extends:
       file: ../etcd-playground/02-control-panel/docker-compose.yaml
       service: kube-apiserver
 
   kube-controller-manager:
     image: registry.k8s.io/kube-controller-manager:v1.31.0
+    pull_policy: if_not_present
     extends:
       file: ../etcd-playground/02-control-panel/docker-compose.yaml
       service: kube-controller-manager
 
   kube-scheduler:
     image: registry.k8s.io/kube-scheduler:v1.31.0
+    pull_policy: if_not_present
     extends:
       file: ../etcd-playground/02-control-panel/docker-compose.yaml
       service: kube-scheduler

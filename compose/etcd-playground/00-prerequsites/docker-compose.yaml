@@ -1,1 +1,63 @@
-../../00-etcd/compose.yaml
+# One member of etcd, as in the workshop's first lab. Its data lie in the folder etcd0.
+networks:
+  etcd:
+    name: etcd
+
+x-jarnetes: &jarnetes
+  image: jarnetes
+  pull_policy: never
+  networks: [etcd]
+
+services:
+  etcd-0:
+    <<: *jarnetes
+    container_name: etcd-0
+    entrypoint: /usr/local/bin/etcd
+    networks:
+      etcd:
+        aliases: [etcd-1]
+    command:
+      - --name=etcd-1
+      - --initial-advertise-peer-urls=http://etcd-1:2380
+      - --listen-peer-urls=http://0.0.0.0:2380
+      - --listen-client-urls=http://0.0.0.0:2379
+      - --advertise-client-urls=http://etcd-1:2379
+      - --initial-cluster=etcd-1=http://etcd-1:2380
+      - --initial-cluster-state=new
+      - --data-dir=/etcd_data
+      - --initial-cluster-token=mys3cr3ttok3n
+    volumes:
+      - ./etcd0:/etcd_data
+      - etcd0:/volume
+      - .:/lab:ro
+    ports:
+      - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_0_PORT:-2379}:2379
+
+  # Builds the image if there is none, and says what to type when the lab is ready.
+  guide:
+    <<: *jarnetes
+    build:
+      context: ../../..
+      args: [JARNETES_BASE]
+      network: ${JARNETES_BUILD_NETWORK:-}
+    entrypoint: [/opt/lab/guide, "etcd-1:2379"]
+    environment:
+      NEXT: |
+        etcdctl put foo "Hello World"
+        etcdctl get foo
+
+  # docker compose run --rm tools
+  tools:
+    <<: *jarnetes
+    profiles: [tools]
+    entrypoint: /opt/lab/tools
+    environment:
+      ETCDCTL_ENDPOINTS: http://127.0.0.1:2379
+    volumes:
+      - .:/lab
+      - ${DOCKER_SOCKET:-/var/run/docker.sock}:/run/docker.sock
+
+# When one of these is removed, its member empties its folder at the next start.
+volumes:
+  etcd0:
+    name: etcd0

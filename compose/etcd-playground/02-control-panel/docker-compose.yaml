@@ -1,18 +1,26 @@
 # kube-apiserver, kube-controller-manager and kube-scheduler on the etcd of 01-cluster. The folder of
-# each is /var/lib/kubernetes in its container; certs/generate.sh fills them.
-#   certs/generate.sh && docker compose up -d
-#   kubectl --kubeconfig=certs/admin.kubeconfig cluster-info
+# each is /var/lib/kubernetes in its container. certs/generate.sh fills them, and so does the first
+# start; docker-compose.override.yaml shows how. kubectl on the host needs
+# --kubeconfig=certs/admin.kubeconfig.
 networks:
   etcd:
     name: etcd
     external: true
 
+x-jarnetes: &jarnetes
+  image: jarnetes
+  pull_policy: never
+  networks: [etcd]
+
 services:
   kube-apiserver:
-    image: jarnetes
+    <<: *jarnetes
     container_name: kube-apiserver
     entrypoint: /usr/local/bin/kube-apiserver
-    networks: [etcd]
+    networks:
+      etcd:
+        # 04-second-apiserver shares the usual name. This one reaches only the first server.
+        aliases: [kube-apiserver-0]
     command:
       - --bind-address=0.0.0.0
       - --client-ca-file=/var/lib/kubernetes/ca.crt
@@ -32,13 +40,12 @@ services:
     volumes:
       - ./apiserver:/var/lib/kubernetes
     ports:
-      - ${APISERVER_PORT:-6443}:6443
+      - ${LAB_ADDRESS:-127.0.0.1}:${APISERVER_PORT:-6443}:6443
 
   kube-controller-manager:
-    image: jarnetes
+    <<: *jarnetes
     container_name: kube-controller-manager
     entrypoint: /usr/local/bin/kube-controller-manager
-    networks: [etcd]
     command:
       - --cluster-cidr=10.200.0.0/16
       - --cluster-name=kubernetes
@@ -53,24 +60,22 @@ services:
       - ./controller-manager:/var/lib/kubernetes
 
   kube-scheduler:
-    image: jarnetes
+    <<: *jarnetes
     container_name: kube-scheduler
     entrypoint: /usr/local/bin/kube-scheduler
-    networks: [etcd]
     command:
       - --config=/var/lib/kubernetes/kube-scheduler.yaml
     volumes:
       - ./scheduler:/var/lib/kubernetes
 
   kubectl:
-    image: jarnetes
+    <<: *jarnetes
     container_name: kubectl
     entrypoint: sleep
-    networks: [etcd]
     command: ["86400"]
     environment:
       KUBECONFIG: /.kube/config
-    healthcheck:
-      disable: true
+    # As process 1, sleep ignores the usual signal.
+    stop_signal: SIGKILL
     volumes:
       - ./kubectl:/.kube

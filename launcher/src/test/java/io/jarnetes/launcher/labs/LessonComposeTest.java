@@ -11,21 +11,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the lessons of {@code docs/labs} with Docker Compose. {@link LessonPlayTest} runs them
+ * Runs the lessons of {@code docs/labs} with Docker Compose, as an ordinary user, one after another in one clone. {@link LessonPlayTest} runs them
  * without Docker, and the same commands must print the same. {@code -Dlesson=02} selects one page.
  */
 @Tag("containers")
+@SuppressWarnings("NullAway.Init") // set before all tests
 class LessonComposeTest {
-
-    private static final Path TOP = Lesson.ENGLISH.resolve("../..").normalize();
 
     /**
      * Progress messages of {@code docker compose}, and a warning of engines that don't change the
@@ -41,40 +41,82 @@ class LessonComposeTest {
     private static final String OWN_PORT =
             "\n[ ! -f certs/admin.kubeconfig ] || sed -i s/:644[3]/:6443/ certs/admin.kubeconfig";
 
-    @TempDir static Path programs;
-    @TempDir Path home;
+    private static final String DOWN =
+            "for lab in $(ls -rd compose/0*); do (cd $lab && docker compose down --volumes); done";
+
+    @TempDir static Path home;
+    private static Student student;
+    private static LessonShell shell;
 
     @BeforeAll
-    static void install() {
-        LessonShell.install(programs);
+    static void cloneOnce() throws IOException {
+        student = Student.onLinux(home).withTools();
+        shell = LessonShell.onTestPorts(home);
     }
 
-    static Stream<Path> pages() throws IOException {
-        return Sample.of("lessons", 4, Lesson.chosen().stream());
+    @AfterAll
+    static void deleteTheClone() {
+        if (student != null) {
+            student.close();
+        }
+    }
+
+    static Stream<Path> withTheHostsTools() throws IOException {
+        return Sample.of("lessons", 3, Lesson.chosen().stream());
+    }
+
+    static Stream<Path> inTheToolsShell() throws IOException {
+        return Sample.of("lessons in the shell", 3, Lesson.chosen().stream());
     }
 
     @ParameterizedTest
-    @MethodSource("pages")
-    void printsWhatThePageShows(Path page) throws IOException {
-        Tools.of(Map.of()).ok("cp -r %s/compose %s".formatted(TOP, home));
-        LessonShell shell = LessonShell.onTestPorts(home);
-        // Containers use the usual ports inside, so the script works unchanged.
-        Path bin = Files.createDirectories(home.resolve("bin"));
-        Files.copy(Lesson.ENGLISH.resolve("member"), bin.resolve("member"));
+    @MethodSource
+    void withTheHostsTools(Path page) throws IOException {
         List<Lesson.Step> steps = Lesson.read(page).stepsWithContainers();
-        List<List<String>> outputs =
-                shell.type(
-                        steps.stream().map(step -> step.command() + OWN_PORT).toList(),
-                        programs,
-                        Map.of(
-                                "ETCD_0_PORT", shell.port("2379"),
-                                "ETCD_1_PORT", shell.port("2379"),
-                                "ETCD_2_PORT", shell.port("2380"),
-                                "ETCD_3_PORT", shell.port("2381"),
-                                "ETCD_4_PORT", shell.port("2382"),
-                                "ETCD_5_PORT", shell.port("2383"),
-                                "APISERVER_PORT", shell.port("6443"),
-                                "APISERVER_1_PORT", shell.port("6444")));
+        List<String> commands = steps.stream().map(step -> step.command() + OWN_PORT).toList();
+        try {
+            assertPrinted(steps, shell.typeOnTheHost(commands, student));
+            assertThat(student.foreignFiles()).isEmpty();
+        } finally {
+            // The certificates stay, and the next lesson may need the page's port in them.
+            student.ok("rm -f compose/*/certs/admin.kubeconfig; " + DOWN);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource
+    void inTheToolsShell(Path page) throws IOException {
+        try {
+            playInTheToolsShell(page, shell, student);
+        } finally {
+            student.startOver();
+        }
+    }
+
+    /**
+     * The image is built from that checkout, too. It is quick because, with the line ends mended,
+     * the engine finds the same sources in its cache.
+     */
+    @Test
+    void fromACheckoutOnWindows(@TempDir Path windows) throws IOException {
+        try (Student other = Student.onWindows(windows)) {
+            other.ok("docker compose build");
+            playInTheToolsShell(
+                    Lesson.ENGLISH.resolve("03-losing-a-member.md"),
+                    LessonShell.onTestPorts(windows),
+                    other);
+        }
+    }
+
+    private static void playInTheToolsShell(Path page, LessonShell shell, Student student)
+            throws IOException {
+        List<Lesson.Step> steps = Lesson.read(page).stepsWithContainers();
+        List<String> commands = steps.stream().map(Lesson.Step::command).toList();
+        assertPrinted(steps, shell.typeInTheToolsShell(commands, student));
+        assertThat(student.foreignFiles()).isEmpty();
+    }
+
+    private static void assertPrinted(List<Lesson.Step> steps, List<List<String>> outputs) {
         assertThat(plain(steps, outputs))
                 .isEqualTo(plain(steps, steps.stream().map(Lesson.Step::output).toList()));
     }
@@ -94,14 +136,5 @@ class LessonComposeTest {
     /** Here members have the names of their containers, while the page shows ports. */
     private static String byPort(String line) {
         return line.replaceAll("//etcd-\\d:23(79|80)", "//127.0.0.1:2379");
-    }
-
-    @AfterEach
-    void down() {
-        Tools tools = Tools.of(Map.of()).patient();
-        tools.ok(
-                "for lab in %s/compose/0*; do cd $lab; docker compose down --volumes; done"
-                        .formatted(home));
-        Lab.remove(home.resolve("compose"));
     }
 }

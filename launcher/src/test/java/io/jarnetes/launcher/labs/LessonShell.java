@@ -25,7 +25,9 @@ final class LessonShell {
                     "2379", "2380", "2381", "2382", "2383", "12379", "12380", "12381", "12382",
                     "12383", "6443", "6444", "10257", "10259");
 
-    private static final int LIMIT_SECONDS = 170;
+    private static final int LIMIT_SECONDS = 400;
+
+    private static final String END = "\nprintf '\\001\\n'\n";
 
     private final Path folder;
     private final Map<String, String> ports;
@@ -79,10 +81,49 @@ final class LessonShell {
      */
     List<List<String>> type(List<String> commands, Path programs, Map<String, String> variables)
             throws IOException {
-        StringBuilder text = new StringBuilder("trap 'kill -KILL 0' EXIT\n");
-        commands.forEach(command -> text.append(command).append("\nprintf '\\001\\n'\n"));
+        return run(replaced(script(commands), ports), commands.size(), "", programs, variables);
+    }
+
+    /** Like {@link #type}, for a student who begins at the top of their clone. */
+    List<List<String>> typeOnTheHost(List<String> commands, Student student) throws IOException {
+        return run(student, replaced(script(commands), ports), commands.size());
+    }
+
+    /**
+     * Runs the first command on the host, and all others in the tools' shell of the lab in whose
+     * folder it ends. The page's ports are right there, whichever the host has.
+     */
+    List<List<String>> typeInTheToolsShell(List<String> commands, Student student)
+            throws IOException {
+        Path inside = folder.resolve("inside");
+        Files.writeString(inside, "exec 2>&1\n" + script(commands.subList(1, commands.size())));
+        String tools =
+                "docker compose run --rm -T -e ETCDCTL_COMMAND_TIMEOUT -e ETCDCTL_DIAL_TIMEOUT"
+                        + " tools bash -c \"$(cat %s)\"\n".formatted(inside);
+        return run(student, script(commands.subList(0, 1)) + tools, commands.size());
+    }
+
+    private static String script(List<String> commands) {
+        return String.join(END, commands) + END;
+    }
+
+    private List<List<String>> run(Student student, String text, int commands) throws IOException {
+        Map<String, String> variables = new HashMap<>(student.variables());
+        WorkshopPorts.VARIABLES.forEach(
+                (port, names) -> names.forEach(name -> variables.put(name, port(port))));
+        String atTheTop = "cd " + student.checkout() + "\n" + text;
+        return run(atTheTop, commands, student.prefix(), student.programs(), variables);
+    }
+
+    /**
+     * @param commands the number of commands in the text
+     * @param prefix words before the shell's own, to run it as another user
+     */
+    private List<List<String>> run(
+            String text, int commands, String prefix, Path programs, Map<String, String> variables)
+            throws IOException {
         Path script = folder.resolve("script");
-        Files.writeString(script, replaced(text.toString(), ports));
+        Files.writeString(script, "trap 'kill -KILL 0' EXIT\n" + text);
         // The shell must not find any other etcd or control plane than those that a page starts.
         Map<String, String> env = new HashMap<>(variables);
         env.put("HOME", folder.toString());
@@ -94,10 +135,11 @@ final class LessonShell {
                 Tools.of(env)
                         .patient()
                         .run(
-                                "export PATH=%s:%s:$PATH; cd; timeout -s KILL %d bash %s"
+                                "export PATH=%s:%s:$PATH; cd; %s timeout -s KILL %d bash %s"
                                         .formatted(
                                                 folder.resolve("bin"),
                                                 programs,
+                                                prefix,
                                                 LIMIT_SECONDS,
                                                 script))
                         .output();
@@ -109,8 +151,8 @@ final class LessonShell {
         }
         assertThat(outputs)
                 .as("commands in %s; the last one ended the shell:\n%s", script, output)
-                .hasSize(commands.size() + 1);
-        return outputs.subList(0, commands.size());
+                .hasSize(commands + 1);
+        return outputs.subList(0, commands);
     }
 
     private static String replaced(String text, Map<String, String> ports) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs the commands of five texts that teach etcd, in order, with the image's programs and the labs
+ * Runs the commands of five texts that teach etcd, in order, with our programs and the labs
  * of {@code compose/}: their output must match upstream's. Of etcdctl's longer texts, only the
  * beginning is compared here, because {@code LabTranscriptTest} compares them completely.
  */
@@ -90,7 +90,8 @@ class SeedsTest {
 
     private static String path(WorkshopPorts ports) throws IOException {
         Path bin = Files.createDirectories(dir.resolve("bin"));
-        Path programs = Path.of("target/image/opt/jarnetes/bin").toAbsolutePath();
+        Path programs = dir.resolve("programs");
+        LessonShell.install(programs);
         script(
                 bin.resolve("etcdctl"),
                 """
@@ -115,10 +116,7 @@ class SeedsTest {
         assertThat(file.toFile().setExecutable(true)).isTrue();
     }
 
-    /**
-     * Runs in a container, where the ports and folders of the texts are free. Besides the image's
-     * programs it has some of the host's, such as openssl and curl.
-     */
+    /** Runs in a container, where the ports and folders of the texts are free. */
     @ParameterizedTest
     @ValueSource(strings = {"three-members", "tour", "configured", "deep-dive"})
     void inOneContainer(String name) throws IOException {
@@ -128,9 +126,6 @@ class SeedsTest {
                         "--detach",
                         "--network=none",
                         "--no-healthcheck",
-                        "--volume=/usr:/usr:ro",
-                        "--volume=/etc/ssl:/etc/ssl:ro",
-                        "--volume=/etc/alternatives:/etc/alternatives:ro",
                         "--entrypoint=/usr/bin/sleep",
                         Lab.IMAGE,
                         "infinity");

@@ -17,7 +17,8 @@ record WorkshopPorts(Map<String, String> realByTyped) {
 
     private static final Pattern TYPED = Pattern.compile("(?<=127\\.0\\.0\\.1:)[0-9]+\\b");
 
-    private static final Map<String, List<String>> VARIABLES =
+    /** The variables that publish each port of the texts. */
+    static final Map<String, List<String>> VARIABLES =
             new TreeMap<>(
                     Map.of(
                             "2379", List.of("ETCD_0_PORT", "ETCD_1_PORT"),

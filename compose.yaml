@@ -1,0 +1,31 @@
+# `docker compose up` starts the whole control plane. This is the lab compose/06-all-in-one, with the
+# same containers and data. docs/CONTAINERS.md describes all labs.
+name: 06-all-in-one
+
+services:
+  jarnetes:
+    extends: {file: compose/06-all-in-one/compose.yaml, service: jarnetes}
+
+  guide:
+    extends: {file: compose/06-all-in-one/compose.yaml, service: guide}
+    environment:
+      NOTE: |
+        With kubectl and etcdctl of your own, begin with: . ${DATA:-compose/06-all-in-one/jarnetes-data}/jarnetes.env
+
+  # docker compose run --rm tools
+  tools:
+    extends: {file: compose/06-all-in-one/compose.yaml, service: tools}
+
+  # `docker compose run --rm start-over` stops all labs, and deletes their data and certificates.
+  start-over:
+    image: jarnetes
+    pull_policy: never
+    profiles: [start-over]
+    network_mode: none
+    entrypoint: /opt/lab/start-over
+    volumes:
+      - ./compose:/labs
+      - ${DOCKER_SOCKET:-/var/run/docker.sock}:/run/docker.sock
+
+volumes:
+  data:
