@@ -12,6 +12,7 @@ services:
     command:
       - up
       - --bind-address=0.0.0.0
+      - --san=${SAN:-}
       - --apiserver-port=${APISERVER_PORT:-6443}
       - --etcd-client-ports=${ETCD_1_PORT:-2379},${ETCD_2_PORT:-22379},${ETCD_3_PORT:-32379}
       - --data-dir=/data/jarnetes-data

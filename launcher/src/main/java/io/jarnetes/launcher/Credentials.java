@@ -37,7 +37,10 @@ final class Credentials {
         BindAddress bind = BindAddress.of(options.bindAddress());
         this.hosts =
                 Stream.concat(bind.names().stream(), options.sans().stream()).distinct().toList();
-        this.remoteServer = bind.remote().map(lines::apiserverUrl);
+        // Nobody else reaches the address of a container; its host is known only from --san.
+        Optional<String> remote =
+                LabContainer.isThisProcess() ? options.sans().stream().findFirst() : bind.remote();
+        this.remoteServer = remote.map(lines::apiserverUrl);
         this.options = options;
         this.lines = lines;
         this.pki = new PkiDirectory(lines.pki(), Clock.systemUTC(), new SecureRandom());

@@ -71,7 +71,7 @@ class FirstStartTest {
         student.ok("docker compose up > ~/up.log 2>&1 < /dev/null &");
         assertThat(student.until("cat ~/up.log", LAST_LINE))
                 .contains("naming to", "docker compose run --rm tools")
-                .doesNotContain("pull access denied", ". /data/")
+                .doesNotContain("pull access denied", ". /data/", "other machines")
                 .endsWith(LAST_LINE + "\n");
         assertThat(upAndNext("."))
                 .containsPattern("node-0 +Ready")
@@ -90,8 +90,12 @@ class FirstStartTest {
         assertThat(in("compose/06-all-in-one", "docker compose up -d --wait"))
                 .doesNotContain("naming to");
         assertThat(student.ok(keys)).contains("/kept");
-        student.ok("docker compose down --volumes && docker compose up -d --wait");
-        assertThat(student.ok(keys)).doesNotContain("/kept");
+        student.ok("docker compose down --volumes");
+        student.ok("LAB_ADDRESS=127.0.0.2 SAN=127.0.0.2 docker compose up -d --wait");
+        String remote = "compose/06-all-in-one/jarnetes-data/pki/remote.kubeconfig";
+        assertThat(student.ok("kubectl --kubeconfig=" + remote + " get nodes,configmaps"))
+                .contains("node-0")
+                .doesNotContain("kept");
     }
 
     @Test
