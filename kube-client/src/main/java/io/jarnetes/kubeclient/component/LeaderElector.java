@@ -60,6 +60,11 @@ public final class LeaderElector {
      */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
+    /** After a try that succeeded this slowly, the machine or the server counts as overloaded. */
+    private static final Duration SLOW_TRY = Duration.ofSeconds(1);
+
+    private static final Duration OVERLOAD_LASTS = Duration.ofMinutes(2);
+
     private final ApiClient client;
     private final Settings settings;
     private final Clock clock;
@@ -68,6 +73,8 @@ public final class LeaderElector {
     private @Nullable Lease observed;
     private @Nullable String failure;
     private Instant observedAt = Instant.EPOCH;
+    private Instant overloadedUntil = Instant.MIN;
+    private @Nullable Instant leadsUntil;
 
     /**
      * @param clock gives the times that are written into the Lease
@@ -77,7 +84,7 @@ public final class LeaderElector {
     }
 
     LeaderElector(ApiClient client, Settings settings, Clock clock, Clock monotonic, Log log) {
-        this.client = client.withOwnLimit().withTimeout(settings.renewDeadline().dividedBy(2));
+        this.client = client;
         this.settings = settings;
         this.clock = clock;
         this.monotonic = monotonic;
@@ -128,6 +135,7 @@ public final class LeaderElector {
         Instant renewed = monotonic.instant();
         while (Duration.between(renewed, monotonic.instant()).compareTo(settings.renewDeadline())
                 < 0) {
+            leadsUntil = renewed.plus(settings.retryPeriod()).plus(settings.renewDeadline());
             Thread.sleep(Rhythm.untilNext(settings.retryPeriod()));
             if (tryOnce()) {
                 renewed = monotonic.instant();
@@ -150,6 +158,32 @@ public final class LeaderElector {
 
     /** Tries once to acquire or renew the lease. */
     boolean tryOnce() {
+        Instant began = monotonic.instant();
+        boolean held = acquireOrRenew();
+        Instant ended = monotonic.instant();
+        if (held && began.plus(SLOW_TRY).isBefore(ended)) {
+            overloadedUntil = ended.plus(OVERLOAD_LASTS);
+        }
+        return held;
+    }
+
+    /**
+     * How long the next request may take, which is never beyond the end of our leadership. Usually
+     * it is half of the deadline, so that a request that got lost can be repeated. Under overload a
+     * late answer is likelier than none, and a second request would be just as slow.
+     */
+    Duration requestLimit() {
+        Instant now = monotonic.instant();
+        Duration limit = settings.renewDeadline().dividedBy(now.isBefore(overloadedUntil) ? 1 : 2);
+        Instant end = leadsUntil;
+        return end == null || now.plus(limit).isBefore(end) ? limit : Duration.between(now, end);
+    }
+
+    private ApiClient limited() {
+        return client.withTimeout(requestLimit());
+    }
+
+    private boolean acquireOrRenew() {
         failure = null;
         try {
             if (observed != null && heldByUs(observed) && renewWithoutReading(observed)) {
@@ -157,13 +191,15 @@ public final class LeaderElector {
             }
             Lease current = readLease();
             if (current == null) {
-                observe(new Lease(client.create(Resource.LEASES, settings.namespace(), fresh())));
+                observe(
+                        new Lease(
+                                limited().create(Resource.LEASES, settings.namespace(), fresh())));
                 return true;
             }
             if (!heldByUs(current) && !expired(current)) {
                 return false;
             }
-            observe(new Lease(client.update(Resource.LEASES, renewed(current))));
+            observe(new Lease(limited().update(Resource.LEASES, renewed(current))));
             return true;
         } catch (ApiException e) {
             if (e.conflict()) {
@@ -181,7 +217,7 @@ public final class LeaderElector {
      */
     private boolean renewWithoutReading(Lease ours) {
         try {
-            observe(new Lease(client.update(Resource.LEASES, renewed(ours))));
+            observe(new Lease(limited().update(Resource.LEASES, renewed(ours))));
             return true;
         } catch (ApiException e) {
             if (e.conflict() || e.notFound()) {
@@ -193,7 +229,8 @@ public final class LeaderElector {
 
     private @Nullable Lease readLease() {
         Lease found =
-                client.find(Resource.LEASES, settings.namespace(), settings.name())
+                limited()
+                        .find(Resource.LEASES, settings.namespace(), settings.name())
                         .map(Lease::new)
                         .orElse(null);
         if (found != null) {

@@ -202,4 +202,19 @@ class LeaderElectorTest {
         });
         Eventually.until("the lease to be lost", renewing::isDone);
     }
+
+    @Test
+    void requestsGetTheWholeDeadlineWhileAnswersAreSlow() throws Exception {
+        LeaderElector holder = elector("first");
+        holder.acquire();
+        assertThat(holder.requestLimit()).isEqualTo(Duration.ofSeconds(5));
+        server.refuse(ask -> {
+            monotonic.advance(Duration.ofSeconds(3));
+            return null;
+        });
+        assertThat(holder.tryOnce()).isTrue();
+        assertThat(holder.requestLimit()).isEqualTo(Duration.ofSeconds(10));
+        monotonic.advance(Duration.ofMinutes(3));
+        assertThat(holder.requestLimit()).isEqualTo(Duration.ofSeconds(5));
+    }
 }
