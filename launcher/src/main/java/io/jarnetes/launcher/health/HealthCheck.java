@@ -1,10 +1,10 @@
 package io.jarnetes.launcher.health;
 
+import io.jarnetes.base.Load;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.components.CommandLines;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.launcher.patience.Load;
 import io.jarnetes.pki.PkiDirectory;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.patience;
 
+import io.jarnetes.base.Load;
 import java.time.Duration;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;

@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.registry;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.base.Load;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.etcd.ctl.client.Security;
@@ -11,7 +12,6 @@ import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.launcher.patience.Load;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;

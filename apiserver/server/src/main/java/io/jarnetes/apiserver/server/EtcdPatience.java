@@ -9,31 +9,35 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * How long a starting server waits for etcd. A member that accepts connections is on its way: it
- * may be reading a large database or electing a leader on a busy machine. Without one, the
- * endpoints are probably wrong.
+ * may be reading a large database or electing a leader. On an overloaded machine, one that starts
+ * together with this server may not even listen yet. Otherwise the endpoints are probably wrong.
  */
 final class EtcdPatience {
 
     private static final Duration WITHOUT_LISTENER = Duration.ofMinutes(1);
-    private static final Duration WITH_LISTENER = Duration.ofMinutes(10);
+    private static final Duration LONGEST = Duration.ofMinutes(10);
     private static final int CONNECT_MILLIS = 5_000;
 
     private final List<String> endpoints;
     private final InstantSource clock;
+    private final UnaryOperator<Duration> stretch;
     private final Instant began;
-    private Instant listenedAt;
+    private Instant checkedAt;
 
     /**
      * @param clock such as {@link Watchdog#clock}
+     * @param stretch fits a limit to the machine's load
      */
-    EtcdPatience(List<String> endpoints, InstantSource clock) {
+    EtcdPatience(List<String> endpoints, InstantSource clock, UnaryOperator<Duration> stretch) {
+        this.stretch = stretch;
         this.endpoints = endpoints;
         this.clock = clock;
         this.began = clock.instant();
-        this.listenedAt = began;
+        this.checkedAt = began;
     }
 
     Duration waited() {
@@ -42,14 +46,15 @@ final class EtcdPatience {
 
     /** Whether to give up; tries to connect once a minute. */
     boolean isOver() {
-        if (waited().compareTo(WITH_LISTENER) > 0) {
+        if (waited().compareTo(LONGEST) > 0) {
             return true;
         }
-        if (!clock.instant().isAfter(listenedAt.plus(WITHOUT_LISTENER))) {
+        if (!clock.instant().isAfter(checkedAt.plus(WITHOUT_LISTENER))) {
             return false;
         }
-        listenedAt = clock.instant();
-        return endpoints.stream().noneMatch(EtcdPatience::listens);
+        checkedAt = clock.instant();
+        return waited().compareTo(stretch.apply(WITHOUT_LISTENER)) > 0
+                && endpoints.stream().noneMatch(EtcdPatience::listens);
     }
 
     private static boolean listens(String endpoint) {

@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdConnection;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.base.Load;
 import io.jarnetes.base.Watchdog;
 import io.jarnetes.base.log.Log;
 import jakarta.inject.Inject;
@@ -45,7 +46,7 @@ final class EtcdStart {
      */
     void await(CompletableFuture<Void> stop) throws IOException {
         long began = System.nanoTime();
-        EtcdPatience patience = new EtcdPatience(urls, Watchdog.clock());
+        EtcdPatience patience = new EtcdPatience(urls, Watchdog.clock(), Load::stretch);
         boolean warned = false;
         AtomicBoolean answered = new AtomicBoolean();
         // Closing the connection ends a call that still waits for an answer.

@@ -19,7 +19,8 @@ class EtcdPatienceTest {
 
     @Test
     void withoutAListenerItEndsAfterAMinute() {
-        EtcdPatience patience = new EtcdPatience(List.of("http://127.0.0.1:0"), () -> now);
+        EtcdPatience patience =
+                new EtcdPatience(List.of("http://127.0.0.1:0"), () -> now, limit -> limit);
         assertThat(isOverAfter(patience, 59)).isFalse();
         assertThat(isOverAfter(patience, 2)).isTrue();
     }
@@ -29,10 +30,21 @@ class EtcdPatienceTest {
         try (ServerSocket member = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"))) {
             EtcdPatience patience =
                     new EtcdPatience(
-                            List.of("https://127.0.0.1:" + member.getLocalPort()), () -> now);
+                            List.of("https://127.0.0.1:" + member.getLocalPort()),
+                            () -> now,
+                            limit -> limit);
             assertThat(isOverAfter(patience, 61)).isFalse();
             assertThat(isOverAfter(patience, 500)).isFalse();
             assertThat(isOverAfter(patience, 40)).isTrue();
         }
+    }
+
+    @Test
+    void anOverloadedMachineGetsMoreTime() {
+        EtcdPatience patience =
+                new EtcdPatience(
+                        List.of("http://127.0.0.1:0"), () -> now, limit -> limit.multipliedBy(3));
+        assertThat(isOverAfter(patience, 120)).isFalse();
+        assertThat(isOverAfter(patience, 61)).isTrue();
     }
 }

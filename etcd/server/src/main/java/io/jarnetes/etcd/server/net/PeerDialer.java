@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.net;
 
+import io.jarnetes.base.Load;
 import io.jarnetes.base.NettyTransport;
 import io.jarnetes.base.tls.Tls;
 import io.netty.bootstrap.Bootstrap;
@@ -18,6 +19,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
@@ -160,7 +162,9 @@ public final class PeerDialer {
             Channel channel, @Nullable SslContext context, URI url, ChannelHandler handler) {
         if (context != null) {
             SslHandler ssl = context.newHandler(channel.alloc(), Urls.host(url), port(url));
-            ssl.setHandshakeTimeoutMillis(READ_TIMEOUT_MILLIS);
+            // A handshake that is given up and repeated only adds to an overload.
+            ssl.setHandshakeTimeoutMillis(
+                    Load.stretch(Duration.ofMillis(READ_TIMEOUT_MILLIS)).toMillis());
             channel.pipeline().addLast(ssl);
         }
         channel.pipeline().addLast(new HttpClientCodec(), handler);

@@ -33,6 +33,7 @@ final class Prober {
     private final UrlPicker urls;
     private @Nullable ScheduledFuture<?> timer;
     private volatile boolean healthy = true;
+    private volatile boolean probing;
 
     Prober(PeerContext context, long peer, UrlPicker urls) {
         this.context = context;
@@ -63,6 +64,10 @@ final class Prober {
     }
 
     private void probe() {
+        if (probing) {
+            return;
+        }
+        probing = true;
         URI base = urls.pick();
         long begin = System.nanoTime();
         client.request(
@@ -76,6 +81,7 @@ final class Prober {
 
     private void done(
             long begin, PeerHttpClient.@Nullable Response response, @Nullable Throwable failure) {
+        probing = false;
         Duration rtt = Duration.ofNanos(System.nanoTime() - begin);
         if (response == null || response.status() != 200) {
             if (healthy) {

@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.tls;
 
+import io.jarnetes.base.Load;
 import io.jarnetes.base.log.Log;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -10,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -60,7 +62,8 @@ public final class Rejections extends ChannelInboundHandlerAdapter {
     public void handlerAdded(ChannelHandlerContext ctx) {
         SslHandler tls = ctx.pipeline().get(SslHandler.class);
         if (tls != null) {
-            tls.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT_MILLIS);
+            tls.setHandshakeTimeoutMillis(
+                    Load.stretch(Duration.ofMillis(HANDSHAKE_TIMEOUT_MILLIS)).toMillis());
         }
     }
 

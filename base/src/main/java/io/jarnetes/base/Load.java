@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.patience;
+package io.jarnetes.base;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -20,7 +20,7 @@ public final class Load {
     }
 
     /** From 1, for a machine with a processor to spare, up to 20. */
-    static double slowdown() {
+    public static double slowdown() {
         return Math.clamp(
                 runnable() / Runtime.getRuntime().availableProcessors(), 1, MOST_SLOWDOWN);
     }
