@@ -1,0 +1,48 @@
+name: Tests
+
+on:
+  push:
+    branches: ['**']
+  pull_request:
+  workflow_call:
+    inputs:
+      sample:
+        description: A seed for the slow tests' sample of cases, or all
+        type: string
+        required: true
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
+    # The tests take upstream's programs from Debian's archive, build others with Go, and start a
+    # Docker engine of their own. That needs the privileges, and a volume for its files.
+    container:
+      image: golang:1.26-bookworm
+      options: --privileged --init --cgroupns=host
+      volumes:
+        - /var/tmp
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      # The runner moves HOME, but Java takes the home folder from /etc/passwd.
+      - run: hack/prepare
+        env:
+          HOME: /root
+      - run: hack/test ${SAMPLE:+--sample "$SAMPLE"}
+        env:
+          HOME: /root
+          SAMPLE: ${{ inputs.sample }}
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: test-reports
+          path: '**/target/surefire-reports'
