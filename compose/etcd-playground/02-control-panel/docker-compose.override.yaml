@@ -27,7 +27,7 @@ services:
       - bash
       - -ec
       - |
-        jarnetes pki init --out .
+        jarnetes pki init --out /lab/certs
         copy() { cp --update="$${UPDATE:-none}" "$$@"; }
         copy ca.crt ca.key kube-api-server.crt kube-api-server.key service-accounts.crt \
           service-accounts.key encryption-config.yaml ../apiserver/
@@ -35,7 +35,8 @@ services:
           kube-controller-manager.kubeconfig ../controller-manager/
         copy kube-scheduler.kubeconfig /kube-scheduler.yaml ../scheduler/
         umask 077
-        sed 's/127\.0\.0\.1/kube-apiserver/' admin.kubeconfig > ../kubectl/config
+        sed 's/127\.0\.0\.1/kube-apiserver/' admin.kubeconfig > /tmp/config
+        copy /tmp/config ../kubectl/
     volumes:
       - .:/lab
       - ../../02-control-plane/kube-scheduler.yaml:/kube-scheduler.yaml:ro

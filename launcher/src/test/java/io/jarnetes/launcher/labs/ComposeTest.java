@@ -159,8 +159,10 @@ class ComposeTest {
         try (Lab lab = Lab.of("06-all-in-one", dir, env).up()) {
             Tools shell = Tools.ofEnv("export DATA=" + data);
             shell.until("test -s $DATA/jarnetes.env && echo there", "there\n"::equals);
-            Tools tools = Tools.ofEnv(
-                    shell.ok(". $DATA/jarnetes.env; env | grep -E '^(KUBECONFIG|ETCDCTL_)' | sed 's/^/export /'"));
+            Tools tools =
+                    Tools.ofEnv(
+                            shell.ok(
+                                    ". $DATA/jarnetes.env; env | grep -E '^(KUBECONFIG|ETCDCTL_)' | sed 's/^/export /'"));
             assertThat(tools.ok("kubectl get nodes --no-headers"))
                     .containsPattern("node-0 +Ready")
                     .containsPattern("node-1 +Ready");

@@ -96,6 +96,10 @@ class FirstStartTest {
         assertThat(student.ok("kubectl --kubeconfig=" + remote + " get nodes,configmaps"))
                 .contains("node-0")
                 .doesNotContain("kept");
+
+        String other = student.ok("docker create --network=none jarnetes").strip();
+        student.startOver();
+        assertThat(student.ok("docker rm " + other)).as("not a lab's").contains(other);
     }
 
     @Test

@@ -3,12 +3,9 @@ package io.jarnetes.launcher.labs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Sample;
-import io.jarnetes.launcher.Tools;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -20,8 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the lessons of {@code docs/labs} with Docker Compose, as an ordinary user, one after another in one clone. {@link LessonPlayTest} runs them
- * without Docker, and the same commands must print the same. {@code -Dlesson=02} selects one page.
+ * Runs the lessons of {@code docs/labs} with Docker Compose, as an ordinary user, one after another
+ * in one clone. {@link LessonPlayTest} runs them without Docker, and the same commands must print
+ * the same. {@code -Dlesson=02} selects one page.
  */
 @Tag("containers")
 @SuppressWarnings("NullAway.Init") // set before all tests
@@ -128,9 +126,15 @@ class LessonComposeTest {
                         .map(lines ->
                                 lines.stream()
                                         .map(LessonComposeTest::byPort)
+                                        .map(LessonComposeTest::byAnyKubectl)
                                         .filter(line -> !PROGRESS.matcher(line).matches())
                                         .toList())
                         .toList());
+    }
+
+    /** The image's kubectl is older than the one that wrote the pages, and says less. */
+    private static String byAnyKubectl(String line) {
+        return line.replace(" deleted from default namespace", " deleted");
     }
 
     /** Here members have the names of their containers, while the page shows ports. */

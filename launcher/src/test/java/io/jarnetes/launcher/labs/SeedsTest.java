@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs the commands of five texts that teach etcd, in order, with our programs and the labs
- * of {@code compose/}: their output must match upstream's. Of etcdctl's longer texts, only the
+ * Runs the commands of five texts that teach etcd, in order, with our programs and the labs of
+ * {@code compose/}: their output must match upstream's. Of etcdctl's longer texts, only the
  * beginning is compared here, because {@code LabTranscriptTest} compares them completely.
  */
 @Tag("containers")

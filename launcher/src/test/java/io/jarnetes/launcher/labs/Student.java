@@ -86,7 +86,7 @@ final class Student implements AutoCloseable {
         Student student =
                 new Student(
                         home,
-                        "git rm -q --cached .gitattributes",
+                        "git rm -q --cached :/.gitattributes",
                         "-c core.autocrlf=true -c core.symlinks=false");
         student.ok("find . -type f -exec chmod a-x {} + && grep -q $'\\r' docs/labs/member");
         return student;
