@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * prefix.
  */
 final class ApiProcess implements AutoCloseable {
-    private static final long READY_SECONDS = 120;
+    static final int READY_SECONDS = 120;
+
     private static final long TRY_MILLIS = 50;
     private static final long ANSWER_SECONDS = 120;
 
@@ -44,9 +45,15 @@ final class ApiProcess implements AutoCloseable {
      * Starts the server and waits until it is ready.
      *
      * @param etcdFlags say where etcd is, and which keys in it are this server's
+     * @param readySeconds how long the start may take
      */
     static ApiProcess start(
-            Make make, Path work, Path pki, List<String> etcdFlags, EventLoopGroup loops)
+            Make make,
+            Path work,
+            Path pki,
+            List<String> etcdFlags,
+            EventLoopGroup loops,
+            int readySeconds)
             throws IOException, InterruptedException {
         int port = FreePorts.take(1).getFirst();
         List<String> words = new ArrayList<>(make.command());
@@ -76,7 +83,7 @@ final class ApiProcess implements AutoCloseable {
         ApiProcess made =
                 new ApiProcess(make, process, log, port, loops, ApiConnection.administrator(pki));
         try {
-            made.awaitReady();
+            made.awaitReady(readySeconds);
         } catch (IOException | RuntimeException | InterruptedException e) {
             made.close();
             throw e;
@@ -88,8 +95,8 @@ final class ApiProcess implements AutoCloseable {
         return make.name();
     }
 
-    private void awaitReady() throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(READY_SECONDS);
+    private void awaitReady(int seconds) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (true) {
             try (ApiConnection connection = connect()) {
                 if (get(connection, "/readyz", "*/*") == 200) {
@@ -102,7 +109,10 @@ final class ApiProcess implements AutoCloseable {
                 List<String> lines = Files.readAllLines(log);
                 throw new IllegalStateException(
                         make.command()
-                                + " isn't ready; its last output:\n"
+                                + (process.isAlive()
+                                        ? " isn't ready after " + seconds + " s"
+                                        : " has ended")
+                                + "; its last output:\n"
                                 + String.join(
                                         "\n",
                                         lines.subList(

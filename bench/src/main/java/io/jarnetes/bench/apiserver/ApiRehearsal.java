@@ -71,7 +71,9 @@ final class ApiRehearsal {
                         "--encryption-provider-config=" + pki.resolve("encryption-config.yaml"));
         Make make = new Make("Jarnetes", List.of(args).subList(3, args.length));
         var loops = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
-        try (ApiProcess server = ApiProcess.start(make, Path.of(args[0]), pki, etcd, loops)) {
+        // The start has no limit here: hack/lib/train waits for as long as there is progress.
+        try (ApiProcess server =
+                ApiProcess.start(make, Path.of(args[0]), pki, etcd, loops, Integer.MAX_VALUE)) {
             try (ApiConnection connection = server.connect();
                     ApiRequests clients = new ApiRequests(server)) {
                 new ApiRehearsal(server, connection, clients).play();

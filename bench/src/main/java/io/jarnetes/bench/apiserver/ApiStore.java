@@ -53,7 +53,7 @@ final class ApiStore implements AutoCloseable {
             throws IOException, InterruptedException {
         List<String> flags =
                 List.of("--etcd-servers=" + url, "--etcd-prefix=/" + work.getFileName());
-        return ApiProcess.start(make, work, pki, flags, loops);
+        return ApiProcess.start(make, work, pki, flags, loops, ApiProcess.READY_SECONDS);
     }
 
     @Override
