@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The result of {@code hack/package} runs without an installed Java, from any folder, and from Java
- * tests. It has the same content as the image, so it is tested where that was built.
+ * tests.
  */
 @Tag("containers")
 class PackageTest {
@@ -28,10 +28,13 @@ class PackageTest {
         Tools tools = Tools.ofEnv("export JARNETES_TEST=1").patient();
         assertThat(tools.ok(HACK + "/package " + file)).startsWith(file + ": unpack it anywhere");
         Path folder = Files.createDirectories(dir.resolve("my tools"));
-        tools.ok("tar -xzf " + file + " -C '" + folder + "' --strip-components=1");
+        // With -m the files lose their dates, as in many copies.
+        tools.ok("tar -xmzf " + file + " -C '" + folder + "' --strip-components=1");
         Files.createSymbolicLink(dir.resolve("jarnetes"), folder.resolve("bin/jarnetes"));
         String bare = "cd " + dir + " && env -i PATH=/usr/bin:/bin ";
-        // A cache that the runtime refuses is reported on standard error.
+        // In this mode the runtime fails unless it gets a cache and accepts it.
+        String cached = "JAVA_TOOL_OPTIONS='-XX:AOTMode=on -XX:+PrintCommandLineFlags' ";
+        assertThat(tools.ok(bare + cached + "./jarnetes version")).contains("jarnetes-cli.aot");
         assertThat(tools.ok(bare + "./jarnetes version 2>&1"))
                 .startsWith("jarnetes ")
                 .hasLineCount(1);
@@ -78,58 +81,12 @@ class PackageTest {
                 .orElseThrow();
     }
 
-    private static final String PROJECT =
-            """
-            <project xmlns="http://maven.apache.org/POM/4.0.0">
-              <modelVersion>4.0.0</modelVersion>
-              <groupId>org.example</groupId>
-              <artifactId>tests</artifactId>
-              <version>1</version>
-              <properties>
-                <maven.compiler.source>17</maven.compiler.source>
-                <maven.compiler.target>17</maven.compiler.target>
-                <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-              </properties>
-              <repositories>
-                <repository>
-                  <id>packed</id>
-                  <url>file://%s</url>
-                </repository>
-              </repositories>
-              <dependencies>
-                <dependency>
-                  <groupId>io.jarnetes</groupId>
-                  <artifactId>testing</artifactId>
-                  <version>%s</version>
-                  <scope>test</scope>
-                </dependency>
-              </dependencies>
-              <build>
-                <plugins>
-                  <plugin>
-                    <artifactId>maven-surefire-plugin</artifactId>
-                    <version>3.6.1</version>
-                  </plugin>
-                </plugins>
-              </build>
-            </project>
-            """;
-
-    private static final String TEST =
-            """
-            import io.fabric8.kubernetes.client.KubernetesClient;
-            import io.jarnetes.testing.JarnetesTest;
-            import org.junit.jupiter.api.Assertions;
-            import org.junit.jupiter.api.Test;
-
-            @JarnetesTest
-            class NodesTest {
-                @Test
-                void twoAreThere(KubernetesClient client) {
-                    Assertions.assertEquals(2, client.nodes().list().getItems().size());
-                }
-            }
-            """;
+    /** The first block of code in a language that a document has. */
+    private static String code(String document, String language) throws IOException {
+        String text = Files.readString(HACK.resolveSibling(document));
+        int begin = text.indexOf('\n', text.indexOf("```" + language + "\n")) + 1;
+        return text.substring(begin, text.indexOf("```", begin));
+    }
 
     /** Reuses other artifacts from the local Maven repository, but none of ours. */
     private static final String OTHERS =
@@ -144,6 +101,7 @@ class PackageTest {
             done
             """;
 
+    /** The project is the one of the manual, which takes the artifacts from another place. */
     @Test
     void aProjectNeedsOneDependencyForItsTests() throws IOException {
         Path repository = dir.resolve("packed");
@@ -157,8 +115,6 @@ class PackageTest {
                         .patient();
         String said = tools.ok(HACK + "/package --maven " + repository);
         assertThat(said).endsWith(" is in " + repository + "\n");
-        String version =
-                said.substring(said.lastIndexOf("testing:") + 8, said.lastIndexOf(" is in"));
         for (String artifact : List.of("testing", "runtime")) {
             assertThat(tools.ok("cat " + repository + "/io/jarnetes/" + artifact + "/*/*.pom"))
                     .contains(
@@ -168,8 +124,13 @@ class PackageTest {
                             "<developer>")
                     .doesNotContain("<parent>");
         }
-        Files.writeString(project.resolve("pom.xml"), PROJECT.formatted(repository, version));
-        Files.writeString(sources.resolve("NodesTest.java"), TEST);
+        String packed =
+                "<repositories><repository><id>packed</id><url>file://%s</url></repository></repositories>"
+                        .formatted(repository);
+        Files.writeString(
+                project.resolve("pom.xml"),
+                code("docs/TESTING.md", "xml").replace("</project>", packed + "</project>"));
+        Files.writeString(sources.resolve("OperatorTest.java"), code("README.md", "java"));
         tools.ok(OTHERS.formatted(dir.resolve("m2")));
         String maven = ". " + HACK + "/lib/java && need_java && need_maven && cd " + project;
         assertThat(tools.ok(maven + " && maven -Dmaven.repo.local=" + dir.resolve("m2") + " test"))
