@@ -35,7 +35,7 @@ COPY --from=build /opt/jarnetes /opt/jarnetes
 COPY --from=sources /lab /opt/lab
 # A member without a volume writes to one of these folders, whichever user it runs as.
 RUN for program in /opt/jarnetes/bin/*; do ln -s /opt/lab/start "/usr/local/bin/${program##*/}"; done \
- && ln -s /opt/lab/member /usr/local/bin/ && ln -s /opt/lab/health /opt/lab/start /opt/ \
+ && ln -s /opt/lab/member /usr/bin/kubectl /usr/local/bin/ && ln -s /opt/lab/health /opt/lab/start /opt/ \
  && mkdir -p -m 1777 /data /etcd-data /etcd_data /var/lib/etcd && mkdir /var/lib/kubernetes
 WORKDIR /data
 # The limits are for a busy laptop: a program has ten minutes to start, and must then fail for a

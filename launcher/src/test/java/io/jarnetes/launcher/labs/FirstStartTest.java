@@ -26,6 +26,14 @@ class FirstStartTest {
     private static final String LAST_LINE = "To start it over: docker compose down --volumes";
     private static final Pattern NEXT = Pattern.compile("Then type:\n\n((?:  .*\n)+)");
 
+    /** Prints the screen when it shows a line, or when Compose has ended. */
+    private static final String UP_IN_THE_FOREGROUND =
+            """
+            docker compose up > ~/up.log 2>&1 < /dev/null &
+            until grep -qs '%s' ~/up.log || ! kill -0 $!; do sleep 0.1; done
+            cat ~/up.log
+            """;
+
     @TempDir static Path home;
     private static Student student;
 
@@ -68,8 +76,7 @@ class FirstStartTest {
     @Test
     void atTheTopItBuildsTheImageAndStartsTheControlPlane() {
         student.ok("docker rmi --no-prune jarnetes");
-        student.ok("docker compose up > ~/up.log 2>&1 < /dev/null &");
-        assertThat(student.until("cat ~/up.log", LAST_LINE))
+        assertThat(student.ok(UP_IN_THE_FOREGROUND.formatted(LAST_LINE)))
                 .contains("naming to", "docker compose run --rm tools")
                 .doesNotContain("pull access denied", ". /data/", "other machines")
                 .endsWith(LAST_LINE + "\n");
