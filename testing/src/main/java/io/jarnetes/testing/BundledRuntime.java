@@ -19,8 +19,8 @@ import java.util.zip.ZipInputStream;
  * The control plane from the dependency {@code io.jarnetes:runtime}, which exists for each kind of
  * machine. It is unpacked once into the user's cache folder, where later runs find it.
  *
- * <p>A JVM may refuse a start-up cache if the jar's modification time has changed, so unpacked files
- * get their original times.
+ * <p>A JVM may refuse a start-up cache if the jar's modification time has changed, so unpacked
+ * files get their original times.
  */
 final class BundledRuntime {
 

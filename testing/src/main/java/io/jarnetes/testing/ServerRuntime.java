@@ -44,7 +44,9 @@ record ServerRuntime(Path java, Path jar) {
         List<String> words = new ArrayList<>();
         words.add(java.toString());
         words.addAll(FLAGS);
-        Path cache = jar.resolveSibling(String.valueOf(jar.getFileName()).replaceFirst("(\\.jar)?$", ".aot"));
+        Path cache =
+                jar.resolveSibling(
+                        String.valueOf(jar.getFileName()).replaceFirst("(\\.jar)?$", ".aot"));
         if (prepare(cache)) {
             words.add("-XX:AOTCache=" + cache);
             // Suppresses the warning if another Java refuses the cache.

@@ -147,7 +147,9 @@ class RuntimeFinderTest {
                 .startsWith("java", "-XX:+UseSerialGC")
                 .endsWith("-jar", jar.toString())
                 .noneMatch(word -> word.startsWith("-XX:AOTCache="));
-        Path cache = Files.writeString(root.resolve("jarnetes.aot"), "date=000000000030" + contents + "1");
+        Path cache =
+                Files.writeString(
+                        root.resolve("jarnetes.aot"), "date=000000000030" + contents + "1");
         Files.setLastModifiedTime(cache, FileTime.fromMillis(20_000));
         assertThat(runtime.command()).contains("-XX:AOTCache=" + cache);
         assertThat(Files.getLastModifiedTime(jar)).isEqualTo(FileTime.fromMillis(30_000));
