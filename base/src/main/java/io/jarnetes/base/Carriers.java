@@ -2,6 +2,7 @@ package io.jarnetes.base;
 
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.Executor;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import jdk.management.VirtualThreadSchedulerMXBean;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ final class Carriers {
     private static final int MOST = 256;
 
     private final Executor virtual;
+    private final IntConsumer wake;
     private final Supplier<VirtualThreadSchedulerMXBean> loader;
     private final int most;
 
@@ -33,8 +35,16 @@ final class Carriers {
     private int lateRounds;
     private int added;
 
-    Carriers(Executor virtual, Supplier<VirtualThreadSchedulerMXBean> loader, int most) {
+    /**
+     * @param wake makes the scheduler start that many of the carriers that it may have
+     */
+    Carriers(
+            Executor virtual,
+            IntConsumer wake,
+            Supplier<VirtualThreadSchedulerMXBean> loader,
+            int most) {
         this.virtual = virtual;
+        this.wake = wake;
         this.loader = loader;
         this.most = most;
     }
@@ -42,6 +52,7 @@ final class Carriers {
     static Carriers ofThisJvm() {
         return new Carriers(
                 Thread::startVirtualThread,
+                Carriers::wakeFromANewThread,
                 () -> ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class),
                 Integer.getInteger("jdk.virtualThreadScheduler.maxPoolSize", MOST));
     }
@@ -64,11 +75,26 @@ final class Carriers {
         if (more > 0) {
             scheduler().setParallelism(now + more);
             added += more;
-            // The scheduler starts carriers only when it is given work.
-            for (int i = 0; i < more; i++) {
-                virtual.execute(() -> {});
-            }
         }
+        if (scheduler().getMountedVirtualThreadCount() < now + more) {
+            wake.accept(Math.max(1, more));
+        }
+    }
+
+    /**
+     * Gives the scheduler empty tasks, because it starts a carrier only when a task enters an empty
+     * queue. Each platform thread always uses the same queue, and the watchdog's holds its probe,
+     * so a new thread hands them in.
+     */
+    private static void wakeFromANewThread(int carriers) {
+        Thread.ofPlatform()
+                .name("watchdog-wake")
+                .daemon()
+                .start(() -> {
+                    for (int i = 0; i < carriers; i++) {
+                        Thread.startVirtualThread(() -> {});
+                    }
+                });
     }
 
     /** Removes idle carriers but one: the busy ones may still be held by the same threads. */

@@ -42,13 +42,16 @@ class WatchdogTest {
     void carriersAreAddedUpToTheLimitAndOnlyWhileTheProbeWaits() {
         FakeScheduler fake = new FakeScheduler();
         List<Runnable> queued = new ArrayList<>();
-        Carriers carriers = new Carriers(queued::add, () -> fake, 10);
+        List<Integer> woken = new ArrayList<>();
+        Carriers carriers = new Carriers(queued::add, woken::add, () -> fake, 10);
         List<Integer> sizes = new ArrayList<>();
         for (int i = 0; i < 6; i++) {
             carriers.adjust();
             sizes.add(fake.parallelism);
         }
         assertThat(sizes).containsExactly(2, 3, 5, 8, 10, 10);
+        // A wake-up can get lost, so they go on at the limit while carriers are unused.
+        assertThat(woken).containsExactly(1, 2, 3, 2, 1);
 
         fake.mounted = 4;
         queued.forEach(Runnable::run);
