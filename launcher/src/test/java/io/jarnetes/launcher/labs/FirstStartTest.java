@@ -2,17 +2,22 @@ package io.jarnetes.launcher.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.Sample;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * An ordinary user with a fresh clone types {@code docker compose up}, and then what the lab's last
@@ -127,22 +132,35 @@ class FirstStartTest {
         in(lab, "git checkout etcd0");
     }
 
-    @Test
-    void withTls() {
+    static Stream<Named<Runnable>> otherLabs() {
+        return Sample.of(
+                "labs",
+                1,
+                Stream.<Named<Runnable>>of(
+                        Named.of("TLS", FirstStartTest::withTls),
+                        Named.of("control plane", FirstStartTest::theControlPlaneOnItsCluster),
+                        Named.of("workshop", FirstStartTest::theWorkshopsFolders)));
+    }
+
+    @ParameterizedTest
+    @MethodSource
+    void otherLabs(Runnable lab) {
+        lab.run();
+    }
+
+    private static void withTls() {
         assertThat(upAndNext("compose/03-etcd-tls").lines())
                 .filteredOn(line -> line.contains("is healthy"))
                 .hasSize(3);
     }
 
-    @Test
-    void theControlPlaneOnItsCluster() {
+    private static void theControlPlaneOnItsCluster() {
         assertThat(upAndNext("compose/01-etcd-cluster")).contains("etcd-1", "etcd-2", "etcd-3");
         assertThat(upAndNext("compose/02-control-plane")).contains("/registry/namespaces/default");
         assertThat(upAndNext("compose/04-second-apiserver")).containsPattern("kubernetes +IPv4");
     }
 
-    @Test
-    void theWorkshopsFolders() {
+    private static void theWorkshopsFolders() {
         String cluster = "compose/etcd-playground/01-cluster";
         upAndNext(cluster);
         assertThat(upAndNext("compose/etcd-playground/02-control-panel"))

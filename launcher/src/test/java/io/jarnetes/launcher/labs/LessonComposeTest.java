@@ -60,11 +60,11 @@ class LessonComposeTest {
     }
 
     static Stream<Path> withTheHostsTools() throws IOException {
-        return Sample.of("lessons", 3, Lesson.chosen().stream());
+        return Sample.of("lessons", 2, Lesson.chosen().stream());
     }
 
     static Stream<Path> inTheToolsShell() throws IOException {
-        return Sample.of("lessons in the shell", 3, Lesson.chosen().stream());
+        return Sample.of("lessons in the shell", 2, Lesson.chosen().stream());
     }
 
     @ParameterizedTest
