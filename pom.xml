@@ -28,7 +28,9 @@
   </scm>
 
   <modules>
-    <module>base</module>
+    <module>lib/text</module>
+    <module>lib/net</module>
+    <module>lib/base</module>
     <module>etcd/proto</module>
     <module>etcd/rpc</module>
     <module>etcd/raft</module>
@@ -37,17 +39,17 @@
     <module>etcd/server</module>
     <module>etcd/ctl</module>
     <module>pki</module>
-    <module>kube-model</module>
+    <module>lib/kube-model</module>
     <module>apiserver/schema</module>
     <module>apiserver/server</module>
-    <module>kube-client</module>
+    <module>lib/kube-client</module>
     <module>controller-manager</module>
     <module>scheduler</module>
     <module>node</module>
     <module>launcher</module>
-    <module>bench</module>
-    <module>testing</module>
-    <module>examples/operator</module>
+    <module>hack/benchmarks</module>
+    <module>testing/junit</module>
+    <module>testing/examples/operator</module>
   </modules>
 
   <profiles>
@@ -73,7 +75,7 @@
     <profile>
       <id>publish</id>
       <modules>
-        <module>runtime</module>
+        <module>testing/runtime</module>
       </modules>
     </profile>
   </profiles>
@@ -152,6 +154,16 @@
         <scope>import</scope>
       </dependency>
 
+      <dependency>
+        <groupId>io.jarnetes</groupId>
+        <artifactId>text</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
+        <artifactId>net</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <dependency>
         <groupId>io.jarnetes</groupId>
         <artifactId>base</artifactId>

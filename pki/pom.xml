@@ -18,6 +18,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.jarnetes</groupId>
+      <artifactId>text</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class DebianScriptsTest {
 
-    private static final Path DEBIAN = Path.of("../hack/debian").toAbsolutePath().normalize();
+    private static final Path DEBIAN = Path.of("src/debian").toAbsolutePath().normalize();
 
     @TempDir Path root;
 
