@@ -13,10 +13,10 @@ import io.jarnetes.launcher.health.ApiProbe;
 import io.jarnetes.launcher.health.EtcdProbe;
 import io.jarnetes.launcher.health.Readiness;
 import io.jarnetes.launcher.network.Machine;
-import io.jarnetes.launcher.patience.Patience;
 import io.jarnetes.launcher.snapshots.Snapshots;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.timeout.ProgressTimeout;
 import io.jarnetes.pki.PkiDirectory;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -193,8 +193,8 @@ public final class ControlPlane implements AutoCloseable {
             Readiness readiness =
                     new Readiness(api, etcd, options, lines, directory.identity(), progress);
             // A start loads classes all along, however slow the machine is, but not for ever.
-            Patience patience =
-                    new Patience(READY_LIMIT, () -> readiness.passed() + loadedClasses());
+            ProgressTimeout timeout =
+                    new ProgressTimeout(READY_LIMIT, () -> readiness.passed() + loadedClasses());
             while (!readiness.look() || !components.waiting().isEmpty() || failed().isDone()) {
                 if (stop.isDone()) {
                     return false;
@@ -202,8 +202,8 @@ public final class ControlPlane implements AutoCloseable {
                 if (failed().isDone()) {
                     throw new UserException(failed().join());
                 }
-                if (patience.exhausted()) {
-                    throw notReady(readiness, patience);
+                if (timeout.exhausted()) {
+                    throw notReady(readiness, timeout);
                 }
                 LockSupport.parkNanos(LOOK_NANOS);
             }
@@ -215,12 +215,12 @@ public final class ControlPlane implements AutoCloseable {
         return ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
     }
 
-    private UserException notReady(Readiness readiness, Patience patience) {
+    private UserException notReady(Readiness readiness, ProgressTimeout timeout) {
         String missing = readiness.missing();
         return new UserException(
                 "not ready after %d s, and no longer making progress: time ran out waiting for %s; the logs are in %s"
                         .formatted(
-                                patience.waited().toSeconds(),
+                                timeout.waited().toSeconds(),
                                 missing.isEmpty()
                                         ? String.join(", ", components.waiting())
                                         : missing,

@@ -39,8 +39,8 @@ final class StartLog implements Progress {
     public void waiting(String what) {
         long silence = nanos.getAsLong() - printed;
         boolean first = awaited.isEmpty();
-        Duration patience = awaited.equals(what) ? LONG_SILENCE : SILENCE;
-        if (!first && silence < patience.toNanos()) {
+        Duration interval = awaited.equals(what) ? LONG_SILENCE : SILENCE;
+        if (!first && silence < interval.toNanos()) {
             return;
         }
         awaited = what;

@@ -5,8 +5,8 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.ProcessId;
 import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.launcher.patience.Patience;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.timeout.ProgressTimeout;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -56,11 +56,11 @@ public final class StopCommand extends OwnCommand {
                         "process %d, which runs the control plane on %s, belongs to another user"
                                 .formatted(pid, dir));
             }
-            Patience patience = new Patience(STOP_LIMIT);
-            if (!released(dir, patience)) {
+            ProgressTimeout timeout = new ProgressTimeout(STOP_LIMIT);
+            if (!released(dir, timeout)) {
                 throw new UserException(
                         "time ran out: process %d still runs after %d s; `kill -9 %d` ends it, and no data is lost"
-                                .formatted(pid, patience.waited().toSeconds(), pid));
+                                .formatted(pid, timeout.waited().toSeconds(), pid));
             }
         }
         invocation.out().println("stopped the control plane on " + dir);
@@ -69,14 +69,14 @@ public final class StopCommand extends OwnCommand {
 
     /** The process that holds the directory; empty if it has ended meanwhile. */
     private static Optional<ProcessHandle> process(Path dir) {
-        Patience patience = new Patience(START_LIMIT);
+        ProgressTimeout timeout = new ProgressTimeout(START_LIMIT);
         while (DirectoryLock.isHeld(dir)) {
             ProcessId id = Remembered.read(dir).process();
             Optional<ProcessHandle> process = id.handle().filter(ProcessHandle::isAlive);
             if (process.isPresent()) {
                 return process;
             }
-            if (patience.exhausted()) {
+            if (timeout.exhausted()) {
                 throw new UserException(
                         id.elsewhere()
                                 ? "the control plane on %s runs in a container: stop the container"
@@ -89,9 +89,9 @@ public final class StopCommand extends OwnCommand {
         return Optional.empty();
     }
 
-    private static boolean released(Path dir, Patience patience) {
+    private static boolean released(Path dir, ProgressTimeout timeout) {
         while (DirectoryLock.isHeld(dir)) {
-            if (patience.exhausted()) {
+            if (timeout.exhausted()) {
                 return false;
             }
             LockSupport.parkNanos(LOOK_NANOS);

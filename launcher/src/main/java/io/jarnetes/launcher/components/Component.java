@@ -26,7 +26,7 @@ public final class Component {
     private final Path log;
     private final CompletableFuture<Void> stop = new CompletableFuture<>();
     private final CompletableFuture<Integer> ended = new CompletableFuture<>();
-    private volatile String lastWords = "";
+    private volatile String lastError = "";
 
     private Component(CommandLines.Line line, Path logs) {
         this.line = line;
@@ -55,12 +55,12 @@ public final class Component {
     }
 
     private int runWithLog(Program program, ServerTime time) throws Exception {
-        LastWords words = openLog();
+        LastErrorStream words = openLog();
         try (PrintStream out = new PrintStream(words, true, StandardCharsets.UTF_8)) {
             try {
                 int status =
                         program.run(new Invocation(line.args(), line.env(), out, out, stop, time));
-                lastWords = status == 0 && stop.isDone() ? "" : words.text();
+                lastError = status == 0 && stop.isDone() ? "" : words.text();
                 return status;
             } catch (Exception | Error e) {
                 e.printStackTrace(out);
@@ -69,10 +69,10 @@ public final class Component {
         }
     }
 
-    private LastWords openLog() {
+    private LastErrorStream openLog() {
         try {
             Files.createDirectories(logs);
-            return new LastWords(
+            return new LastErrorStream(
                     new BufferedOutputStream(
                             Files.newOutputStream(
                                     log, StandardOpenOption.CREATE, StandardOpenOption.APPEND)));
@@ -95,11 +95,11 @@ public final class Component {
         if (ended.isCompletedExceptionally()) {
             return Sentence.of(ended.exceptionNow());
         }
-        return lastWords.isEmpty() ? "it gave no reason" : lastWords;
+        return lastError.isEmpty() ? "it gave no reason" : lastError;
     }
 
     /** Says that it ended, why, and where its log is. */
-    public String obituary() {
+    public String exitMessage() {
         String status =
                 ended.isCompletedExceptionally() ? "" : " (exit status " + ended.getNow(0) + ")";
         return "%s ended%s: %s; its log is %s".formatted(name(), status, reason(), log);

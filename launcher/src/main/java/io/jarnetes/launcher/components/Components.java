@@ -2,8 +2,8 @@ package io.jarnetes.launcher.components;
 
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
-import io.jarnetes.launcher.patience.Patience;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.timeout.ProgressTimeout;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,7 +139,7 @@ public final class Components implements AutoCloseable {
         Supervised component = find(name);
         State before = component.status().state();
         component.stop();
-        if (!awaitEnd(component, new Patience(STOP_LIMIT))) {
+        if (!awaitEnd(component, new ProgressTimeout(STOP_LIMIT))) {
             throw new UserException(name + " was asked to stop, but still runs; see its log");
         }
         if (before != component.status().state()) {
@@ -178,20 +178,20 @@ public final class Components implements AutoCloseable {
     private void stop(Predicate<String> which) {
         List<Supervised> group = all.stream().filter(each -> which.test(each.name())).toList();
         group.forEach(Supervised::stop);
-        Patience patience = new Patience(STOP_LIMIT);
+        ProgressTimeout timeout = new ProgressTimeout(STOP_LIMIT);
         for (Supervised component : group) {
-            if (!awaitEnd(component, patience)) {
+            if (!awaitEnd(component, timeout)) {
                 notices.accept(
                         "time ran out after %d s, waiting for %s to stop; going on without it"
-                                .formatted(patience.waited().toSeconds(), component.name()));
+                                .formatted(timeout.waited().toSeconds(), component.name()));
             }
         }
     }
 
-    private static boolean awaitEnd(Supervised component, Patience patience) {
+    private static boolean awaitEnd(Supervised component, ProgressTimeout timeout) {
         try {
             while (!component.awaitEnd(LOOK)) {
-                if (patience.exhausted()) {
+                if (timeout.exhausted()) {
                     return false;
                 }
             }

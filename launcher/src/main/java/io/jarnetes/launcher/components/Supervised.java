@@ -107,7 +107,7 @@ final class Supervised {
         if (status.state() == State.STOPPED) {
             return;
         }
-        State next = Ending.next(ended.reason(), listener.wasReady());
+        State next = RestartPolicy.next(ended.reason(), listener.wasReady());
         if (next == State.WAITING) {
             scheduleRestart(ended);
             return;
@@ -116,14 +116,15 @@ final class Supervised {
         if (next == State.REMOVED) {
             listener.notice(name + " was removed from etcd's cluster, so it isn't restarted");
         } else {
-            listener.failed(ended.obituary());
+            listener.failed(ended.exitMessage());
         }
     }
 
     private void scheduleRestart(Component ended) {
         Duration pause = backOff.after(Duration.ofNanos(System.nanoTime() - beganNanos));
         set(State.WAITING, ended.reason(), Instant.now().plus(pause));
-        listener.notice("%s; restarting it in %d s".formatted(ended.obituary(), pause.toSeconds()));
+        listener.notice(
+                "%s; restarting it in %d s".formatted(ended.exitMessage(), pause.toSeconds()));
         ComponentStatus waiting = status;
         // A platform thread, because virtual ones may wait long on the busy machine that has ended
         // the component.

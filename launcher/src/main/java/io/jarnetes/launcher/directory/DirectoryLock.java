@@ -1,8 +1,8 @@
 package io.jarnetes.launcher.directory;
 
-import io.jarnetes.launcher.patience.Patience;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.timeout.ProgressTimeout;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -49,8 +49,8 @@ public final class DirectoryLock implements AutoCloseable {
                         StandardOpenOption.CREATE,
                         StandardOpenOption.READ,
                         StandardOpenOption.WRITE);
-        Patience patience = new Patience(CHECK_LIMIT);
-        for (int i = 0; i < TRIES || (isOnlyChecked(channel) && !patience.exhausted()); i++) {
+        ProgressTimeout timeout = new ProgressTimeout(CHECK_LIMIT);
+        for (int i = 0; i < TRIES || (isOnlyChecked(channel) && !timeout.exhausted()); i++) {
             if (tryLock(channel, HELD, false) != null) {
                 return Optional.of(new DirectoryLock(channel));
             }

@@ -2,8 +2,8 @@ package io.jarnetes.launcher.snapshots;
 
 import io.jarnetes.etcd.client.EtcdException;
 import io.jarnetes.etcd.client.WatchListener;
-import io.jarnetes.launcher.patience.Patience;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.timeout.ProgressTimeout;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
@@ -25,7 +25,7 @@ final class RegistryChanges implements WatchListener {
 
     private static final long LONGEST_QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Latecomers latecomers;
+    private final OrphanCollector orphans;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition heard = lock.newCondition();
     private final Set<String> awaited = new HashSet<>();
@@ -35,10 +35,10 @@ final class RegistryChanges implements WatchListener {
     private @Nullable EtcdException failure;
 
     /**
-     * @param latecomers receives every write
+     * @param orphans receives every write
      */
-    RegistryChanges(Latecomers latecomers) {
-        this.latecomers = latecomers;
+    RegistryChanges(OrphanCollector orphans) {
+        this.orphans = orphans;
     }
 
     /**
@@ -52,13 +52,13 @@ final class RegistryChanges implements WatchListener {
     boolean quietAfter(long revision, long asked, Runnable ask, Duration limit) {
         lock.lock();
         try {
-            Patience patience = new Patience(limit, () -> delivered);
+            ProgressTimeout timeout = new ProgressTimeout(limit, () -> delivered);
             while (delivered < revision && failure == null) {
                 ask.run();
-                if (heard.awaitNanos(ASK_NANOS) <= 0 && patience.exhausted()) {
+                if (heard.awaitNanos(ASK_NANOS) <= 0 && timeout.exhausted()) {
                     throw new UserException(
                             "etcd didn't report its latest changes within %d s; see its logs"
-                                    .formatted(patience.waited().toSeconds()));
+                                    .formatted(timeout.waited().toSeconds()));
                 }
             }
             // If etcd took long to answer, the machine is busy, and controllers need longer to
@@ -90,8 +90,8 @@ final class RegistryChanges implements WatchListener {
     void awaitExpected(Duration limit) {
         lock.lock();
         try {
-            Patience patience = new Patience(limit, awaited::size);
-            while (!awaited.isEmpty() && failure == null && !patience.exhausted()) {
+            ProgressTimeout timeout = new ProgressTimeout(limit, awaited::size);
+            while (!awaited.isEmpty() && failure == null && !timeout.exhausted()) {
                 heard.awaitNanos(ASK_NANOS);
             }
             awaited.clear();
@@ -114,7 +114,7 @@ final class RegistryChanges implements WatchListener {
 
     @Override
     public void onEvents(long revision, List<Event> events) {
-        events.forEach(latecomers::show);
+        events.forEach(orphans::show);
         lock.lock();
         try {
             for (Event event : events) {

@@ -11,8 +11,8 @@ import io.jarnetes.etcd.client.kv.Keys;
 import io.jarnetes.etcd.client.kv.Op;
 import io.jarnetes.etcd.client.kv.OpResult;
 import io.jarnetes.etcd.client.kv.RangeOptions;
-import io.jarnetes.launcher.patience.Patience;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.timeout.ProgressTimeout;
 import io.jarnetes.pki.PkiDirectory;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Controllers, scheduler and nodes may still react to changes that a reset has undone. So the
  * reset continues until nobody has written for a moment, and undoes such reactions as well. Their
- * reactions to the saved state itself stay ({@link Comebacks}).
+ * reactions to the saved state itself stay ({@link RewriteDetector}).
  */
 public final class Snapshots implements AutoCloseable {
 
@@ -49,7 +49,7 @@ public final class Snapshots implements AutoCloseable {
 
     private final EventLoopGroup loops;
     private final EtcdClient client;
-    private final Latecomers latecomers;
+    private final OrphanCollector orphans;
     private final RegistryChanges changes;
     private final WatchClient.Watch watch;
     private final TreeMap<String, Snapshot> saved = new TreeMap<>();
@@ -79,8 +79,8 @@ public final class Snapshots implements AutoCloseable {
                                                 pki.certificate("etcd/healthcheck-client"),
                                                 pki.key("etcd/healthcheck-client"))),
                         loops);
-        latecomers = new Latecomers(client.kv()::txn);
-        changes = new RegistryChanges(latecomers);
+        orphans = new OrphanCollector(client.kv()::txn);
+        changes = new RegistryChanges(orphans);
         OpResult.Range accounts = read(ACCOUNTS);
         changes.expect(missingAccounts(accounts.kvs()));
         watch =
@@ -105,7 +105,7 @@ public final class Snapshots implements AutoCloseable {
      */
     public synchronized void save(String name) {
         changes.awaitExpected(ACCOUNTS_LIMIT);
-        OpResult.Range now = quietState(new Patience(LIMIT));
+        OpResult.Range now = quietState(new ProgressTimeout(LIMIT));
         saved.put(name, new Snapshot(now.kvs(), ObjectIds.in(now.kvs()), now.header().revision()));
     }
 
@@ -126,8 +126,8 @@ public final class Snapshots implements AutoCloseable {
                                             : "the saved ones are "
                                                     + String.join(", ", saved.keySet())));
         }
-        Patience patience = new Patience(LIMIT);
-        Comebacks comebacks = new Comebacks();
+        ProgressTimeout timeout = new ProgressTimeout(LIMIT);
+        RewriteDetector rewrites = new RewriteDetector();
         boolean quiet = true;
         while (true) {
             long asked = System.nanoTime();
@@ -136,14 +136,14 @@ public final class Snapshots implements AutoCloseable {
             if (operations.isEmpty() && quiet) {
                 return;
             }
-            requireTime(patience);
-            if (comebacks.persistent(Restoration.keys(operations))) {
-                quietState(patience);
+            requireTime(timeout);
+            if (rewrites.persistent(Restoration.keys(operations))) {
+                quietState(timeout);
                 return;
             }
             long revision = now.header().revision();
             if (!operations.isEmpty()) {
-                latecomers.expect(
+                orphans.expect(
                         now.kvs().stream()
                                 .filter(kv -> kv.createRevision() > then.revision())
                                 .toList(),
@@ -156,14 +156,14 @@ public final class Snapshots implements AutoCloseable {
     }
 
     /** Waits until nobody has written for a moment, and returns the state. */
-    private OpResult.Range quietState(Patience patience) {
+    private OpResult.Range quietState(ProgressTimeout timeout) {
         while (true) {
             long asked = System.nanoTime();
             OpResult.Range now = read(Restoration.PREFIX);
             if (quietAfter(now.header().revision(), asked)) {
                 return now;
             }
-            requireTime(patience);
+            requireTime(timeout);
         }
     }
 
@@ -171,11 +171,11 @@ public final class Snapshots implements AutoCloseable {
         return changes.quietAfter(revision, asked, watch::requestProgress, LIMIT);
     }
 
-    private void requireTime(Patience patience) {
-        if (patience.exhausted()) {
+    private void requireTime(ProgressTimeout timeout) {
+        if (timeout.exhausted()) {
             throw new UserException(
                     "a client has kept writing objects for %d s, most recently %s; stop it first"
-                            .formatted(patience.waited().toSeconds(), changes.lastKey()));
+                            .formatted(timeout.waited().toSeconds(), changes.lastKey()));
         }
     }
 

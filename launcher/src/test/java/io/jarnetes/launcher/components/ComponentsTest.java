@@ -150,8 +150,8 @@ class ComponentsTest {
         "the member has been permanently removed from the cluster, REMOVED, REMOVED"
     })
     void whatCanRecover(String reason, State duringTheStart, State later) {
-        assertThat(Ending.next(reason, false)).isEqualTo(duringTheStart);
-        assertThat(Ending.next(reason, true)).isEqualTo(later);
+        assertThat(RestartPolicy.next(reason, false)).isEqualTo(duringTheStart);
+        assertThat(RestartPolicy.next(reason, true)).isEqualTo(later);
     }
 
     @Test

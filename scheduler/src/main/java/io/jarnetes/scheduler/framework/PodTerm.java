@@ -22,19 +22,12 @@ public record PodTerm(
         @Nullable LabelSelector namespaceSelector,
         int weight) {
 
-    /**
-     * All affinity terms of a pod.
-     *
-     * @param near required podAffinity
-     * @param apart required podAntiAffinity
-     * @param ratherNear preferred podAffinity
-     * @param ratherApart preferred podAntiAffinity
-     */
+    /** All affinity terms of a pod. */
     public record Affinity(
-            List<PodTerm> near,
-            List<PodTerm> apart,
-            List<PodTerm> ratherNear,
-            List<PodTerm> ratherApart) {
+            List<PodTerm> requiredAffinity,
+            List<PodTerm> requiredAntiAffinity,
+            List<PodTerm> preferredAffinity,
+            List<PodTerm> preferredAntiAffinity) {
 
         private static final Affinity NONE =
                 new Affinity(List.of(), List.of(), List.of(), List.of());

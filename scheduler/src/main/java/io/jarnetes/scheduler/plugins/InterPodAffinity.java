@@ -41,8 +41,8 @@ record InterPodAffinity(int hardWeight, boolean ignorePreferred)
 
     @Override
     public @Nullable NodeFilter prepare(PodInfo pod, Snapshot cluster) {
-        List<PodTerm> affinity = pod.affinity().near();
-        List<PodTerm> anti = pod.affinity().apart();
+        List<PodTerm> affinity = pod.affinity().requiredAffinity();
+        List<PodTerm> anti = pod.affinity().requiredAntiAffinity();
         Set<Domain> forbidden = forbiddenByOthers(pod, cluster);
         if (affinity.isEmpty() && anti.isEmpty() && forbidden.isEmpty()) {
             return null;
@@ -82,7 +82,7 @@ record InterPodAffinity(int hardWeight, boolean ignorePreferred)
         Set<Domain> forbidden = new HashSet<>();
         for (NodeInfo node : cluster.nodes()) {
             for (PodInfo other : node.withAffinity()) {
-                for (PodTerm term : other.affinity().apart()) {
+                for (PodTerm term : other.affinity().requiredAntiAffinity()) {
                     if (term.matches(pod, cluster)) {
                         addDomain(forbidden, node, term);
                     }
@@ -141,8 +141,8 @@ record InterPodAffinity(int hardWeight, boolean ignorePreferred)
     }
 
     private Map<Domain, Long> weights(PodInfo pod, Snapshot cluster) {
-        List<PodTerm> wanted = pod.affinity().ratherNear();
-        List<PodTerm> unwanted = pod.affinity().ratherApart();
+        List<PodTerm> wanted = pod.affinity().preferredAffinity();
+        List<PodTerm> unwanted = pod.affinity().preferredAntiAffinity();
         boolean asks = !wanted.isEmpty() || !unwanted.isEmpty();
         Map<Domain, Long> weights = new HashMap<>();
         for (NodeInfo node : cluster.nodes()) {
@@ -150,9 +150,9 @@ record InterPodAffinity(int hardWeight, boolean ignorePreferred)
                 PodTerm.Affinity own = other.affinity();
                 add(weights, node, wanted, other, cluster, 1);
                 add(weights, node, unwanted, other, cluster, -1);
-                add(weights, node, own.ratherNear(), pod, cluster, 1);
-                add(weights, node, own.ratherApart(), pod, cluster, -1);
-                for (PodTerm term : own.near()) {
+                add(weights, node, own.preferredAffinity(), pod, cluster, 1);
+                add(weights, node, own.preferredAntiAffinity(), pod, cluster, -1);
+                for (PodTerm term : own.requiredAffinity()) {
                     if (term.matches(pod, cluster)) {
                         add(weights, node, term, hardWeight);
                     }

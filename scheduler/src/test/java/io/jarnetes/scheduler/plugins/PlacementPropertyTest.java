@@ -127,7 +127,7 @@ class PlacementPropertyTest {
         for (PodInfo pod : node.pods()) {
             used = used.plus(pod.requests());
             for (PodInfo other : node.pods()) {
-                boolean lonely = !pod.affinity().apart().isEmpty();
+                boolean lonely = !pod.affinity().requiredAntiAffinity().isEmpty();
                 if (lonely && pod != other) {
                     assertThat(other.labels().get("app"))
                             .as("seed %d: beside %s", seed, pod.key())

@@ -42,11 +42,11 @@ final class EtcdStart {
      * Waits until etcd answers.
      *
      * @throws InterruptedIOException when {@code stop} is done before that
-     * @throws IOException when the time of {@link EtcdPatience} has run out
+     * @throws IOException when the time of {@link EtcdStartTimeout} has run out
      */
     void await(CompletableFuture<Void> stop) throws IOException {
         long began = System.nanoTime();
-        EtcdPatience patience = new EtcdPatience(urls, Watchdog.clock(), Load::stretch);
+        EtcdStartTimeout timeout = new EtcdStartTimeout(urls, Watchdog.clock(), Load::stretch);
         boolean warned = false;
         AtomicBoolean answered = new AtomicBoolean();
         // Closing the connection ends a call that still waits for an answer.
@@ -67,12 +67,12 @@ final class EtcdStart {
                 if (stop.isDone()) {
                     continue;
                 }
-                if (patience.isOver()) {
+                if (timeout.isOver()) {
                     throw new IOException(
                             "etcd at "
                                     + endpoints
                                     + " does not answer: time ran out after "
-                                    + patience.waited().toSeconds()
+                                    + timeout.waited().toSeconds()
                                     + " s: "
                                     + e.getMessage(),
                             e);

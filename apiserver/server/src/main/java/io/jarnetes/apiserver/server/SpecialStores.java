@@ -13,7 +13,7 @@ import io.jarnetes.apiserver.server.health.ComponentStatuses;
 import io.jarnetes.apiserver.server.health.EtcdProbe;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.registry.Environment;
-import io.jarnetes.apiserver.server.registry.NotedStore;
+import io.jarnetes.apiserver.server.registry.ManagedFieldsStore;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.Store;
 import jakarta.inject.Inject;
@@ -117,6 +117,6 @@ final class SpecialStores {
 
     /** The same store, noting who writes. */
     private Store noted(Store store, String subresource) {
-        return new NotedStore(store, subresource, environment);
+        return new ManagedFieldsStore(store, subresource, environment);
     }
 }

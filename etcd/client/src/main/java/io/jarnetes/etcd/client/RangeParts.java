@@ -23,13 +23,13 @@ public final class RangeParts implements AutoCloseable {
     /** The member has to pause when this many parts are waiting. */
     private static final int AHEAD = 2;
 
-    private final Duration patience;
+    private final Duration timeout;
     // The received messages, followed by the final status of the call.
     private final BlockingQueue<Object> received = new LinkedBlockingQueue<>();
     private final Call<RangeRequest, RangeStreamResponse> call;
 
-    RangeParts(Endpoints endpoints, RangeRequest request, Duration patience) {
-        this.patience = patience;
+    RangeParts(Endpoints endpoints, RangeRequest request, Duration timeout) {
+        this.timeout = timeout;
         this.call =
                 endpoints.start(
                         KVGrpc.getRangeStreamMethod(),
@@ -47,7 +47,7 @@ public final class RangeParts implements AutoCloseable {
     public @Nullable List<KeyValue> next() {
         Object next;
         try {
-            next = received.poll(patience.toNanos(), TimeUnit.NANOSECONDS);
+            next = received.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new EtcdException(
@@ -65,7 +65,7 @@ public final class RangeParts implements AutoCloseable {
         }
         throw new EtcdException(
                 EtcdException.Code.DEADLINE_EXCEEDED,
-                "the next part of a range did not arrive within " + patience);
+                "the next part of a range did not arrive within " + timeout);
     }
 
     /** Cancels the rest. */

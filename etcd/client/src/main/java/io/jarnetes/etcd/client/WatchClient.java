@@ -10,7 +10,7 @@ public final class WatchClient {
 
     /** Starts a watch on its own stream, which is reopened whenever it breaks. */
     public Watch start(WatchOptions options, WatchListener listener) {
-        WatchSession session = new WatchSession(calls, options, listener);
+        ResumingWatch session = new ResumingWatch(calls, options, listener);
         session.start();
         return session;
     }

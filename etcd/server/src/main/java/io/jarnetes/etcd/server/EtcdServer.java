@@ -12,14 +12,6 @@ import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.MemberOptions;
 import io.jarnetes.etcd.server.config.MemberOptions.Feature;
-import io.jarnetes.etcd.server.duties.AutoCompactor;
-import io.jarnetes.etcd.server.duties.CorruptionChecker;
-import io.jarnetes.etcd.server.duties.Downgrades;
-import io.jarnetes.etcd.server.duties.Duties;
-import io.jarnetes.etcd.server.duties.Leases;
-import io.jarnetes.etcd.server.duties.PeerQuestions;
-import io.jarnetes.etcd.server.duties.Reconfiguration;
-import io.jarnetes.etcd.server.duties.Versions;
 import io.jarnetes.etcd.server.http.HttpApi;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.member.MemberCore;
@@ -35,6 +27,14 @@ import io.jarnetes.etcd.server.net.PeerHttpClient;
 import io.jarnetes.etcd.server.peer.PeerServer;
 import io.jarnetes.etcd.server.peer.PeerTransport;
 import io.jarnetes.etcd.server.peer.protocol.PeerConfig;
+import io.jarnetes.etcd.server.tasks.AutoCompactor;
+import io.jarnetes.etcd.server.tasks.BackgroundTasks;
+import io.jarnetes.etcd.server.tasks.CorruptionChecker;
+import io.jarnetes.etcd.server.tasks.Downgrades;
+import io.jarnetes.etcd.server.tasks.Leases;
+import io.jarnetes.etcd.server.tasks.PeerClient;
+import io.jarnetes.etcd.server.tasks.Reconfiguration;
+import io.jarnetes.etcd.server.tasks.Versions;
 import io.jarnetes.etcd.server.tls.ServedTls;
 import io.jarnetes.etcd.server.v2http.V2Api;
 import io.jarnetes.etcd.server.v3rpc.ClientPort;
@@ -75,7 +75,7 @@ public final class EtcdServer implements AutoCloseable {
     private final Leases leases;
     private final Reconfiguration reconfiguration;
     private final CorruptionChecker checker;
-    private final Duties duties;
+    private final BackgroundTasks tasks;
     private final Statistics statistics;
     private final PeerTransport transport;
     private final PeerServer peerServer;
@@ -87,7 +87,7 @@ public final class EtcdServer implements AutoCloseable {
             ServerTime time,
             Disk disk,
             ServedTls tls,
-            PeerQuestions questions,
+            PeerClient peerClient,
             StoreOpener opener,
             BootState boot,
             Log log) {
@@ -113,7 +113,7 @@ public final class EtcdServer implements AutoCloseable {
                 new EtcdMember(
                         config, boot.stores(), core, ids, quota, metrics, runtime, supervisor, log);
         MetricSources.connect(metrics, member);
-        leases = new Leases(member, questions);
+        leases = new Leases(member, peerClient);
         statistics = new Statistics(boot.memberId());
         transport =
                 new PeerTransport(
@@ -129,23 +129,23 @@ public final class EtcdServer implements AutoCloseable {
                         supervisor,
                         log);
         quota.heed(transport::peerVersions);
-        reconfiguration = new Reconfiguration(member, transport, questions, Clock.systemUTC());
+        reconfiguration = new Reconfiguration(member, transport, peerClient, Clock.systemUTC());
         peerServer =
                 new PeerServer(
                         transport,
                         ReceivedSnapshot.factory(disk, boot.snapshotter()),
                         new PeerEndpoints(member, leases).byPath(reconfiguration),
                         config.options().reusePort());
-        checker = new CorruptionChecker(member, questions, log);
-        duties =
-                new Duties(
+        checker = new CorruptionChecker(member, peerClient, log);
+        tasks =
+                new BackgroundTasks(
                         member,
-                        new Versions(member, questions, log),
+                        new Versions(member, peerClient, log),
                         new AutoCompactor(member, log),
                         checker,
                         time,
                         log);
-        core.attach(member, duties);
+        core.attach(member, tasks);
     }
 
     /**
@@ -171,11 +171,11 @@ public final class EtcdServer implements AutoCloseable {
         // All certificates are read here, so that mistakes are reported at once, before anything of
         // a new member is written to disk.
         ServedTls tls = ServedTls.of(config);
-        PeerQuestions questions =
-                new PeerQuestions(new PeerHttpClient(runtime.peerLoops(), tls.dialling()));
+        PeerClient peerClient =
+                new PeerClient(new PeerHttpClient(runtime.peerLoops(), tls.dialling()));
         Disk disk = Disk.real();
         boolean initialized = disk.exists(config.walPath());
-        Bootstrap bootstrap = new Bootstrap(config, disk, questions, time::nanoTime, log);
+        Bootstrap bootstrap = new Bootstrap(config, disk, peerClient, time::nanoTime, log);
         BootState boot = bootstrap.boot();
         EtcdServer server;
         try {
@@ -186,7 +186,7 @@ public final class EtcdServer implements AutoCloseable {
                             time,
                             disk,
                             tls,
-                            questions,
+                            peerClient,
                             bootstrap.opener(),
                             boot,
                             log);
@@ -216,8 +216,8 @@ public final class EtcdServer implements AutoCloseable {
         ports.metrics(http);
         ClientPort clients = clientPort(http);
         ports.closeLater(clients);
-        duties.every("leader check", config.timing().election().toMillis(), clients::checkLeader);
-        duties.publish()
+        tasks.every("leader check", config.timing().election().toMillis(), clients::checkLeader);
+        tasks.publish()
                 .thenRunAsync(() -> serve(clients, http), runtime.commits())
                 .exceptionally(e -> {
                     failed(e);
@@ -235,9 +235,9 @@ public final class EtcdServer implements AutoCloseable {
                 transport,
                 state -> {
                     statistics.leadership(state.raftState(), state.lead());
-                    duties.leadership(state);
+                    tasks.leadership(state);
                 });
-        duties.start();
+        tasks.start();
     }
 
     private HttpApi httpApi() {
@@ -329,7 +329,7 @@ public final class EtcdServer implements AutoCloseable {
             return;
         }
         handOver();
-        duties.close();
+        tasks.close();
         ports.close();
         transport.close();
         core.close();

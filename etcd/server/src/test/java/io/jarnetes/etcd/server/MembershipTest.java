@@ -14,11 +14,11 @@ import io.jarnetes.etcd.client.kv.RangeOptions;
 import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.config.EtcdConfig;
-import io.jarnetes.etcd.server.duties.PeerQuestions;
-import io.jarnetes.etcd.server.duties.Reconfiguration;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
 import io.jarnetes.etcd.server.peer.Transport;
+import io.jarnetes.etcd.server.tasks.PeerClient;
+import io.jarnetes.etcd.server.tasks.Reconfiguration;
 import io.jarnetes.etcd.storage.membership.Member;
 import java.lang.reflect.Proxy;
 import java.net.URI;
@@ -73,9 +73,8 @@ class MembershipTest {
                                             method.getName().equals("activeFor")
                                                     ? Duration.ofMinutes(1)
                                                     : null);
-            PeerQuestions nobody =
-                    new PeerQuestions(
-                            new PeerHttpClient(cluster.runtime().peerLoops(), () -> null));
+            PeerClient nobody =
+                    new PeerClient(new PeerHttpClient(cluster.runtime().peerLoops(), () -> null));
             Clock longAgo = Clock.fixed(Instant.EPOCH, ZoneOffset.UTC);
             Member added =
                     new Reconfiguration(member, connected, nobody, longAgo)

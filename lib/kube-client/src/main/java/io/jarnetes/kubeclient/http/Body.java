@@ -109,6 +109,6 @@ final class Body extends InputStream {
 
     @Override
     public void close() {
-        Connection.close(channel);
+        PooledConnection.close(channel);
     }
 }

@@ -44,14 +44,15 @@ public final class Transport implements AutoCloseable {
     private final Bootstrap bootstrap;
 
     // Used only on the event loop:
-    private final List<Connection> connections = new ArrayList<>();
+    private final List<PooledConnection> connections = new ArrayList<>();
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private @Nullable Channel dialled;
     private @Nullable SslContext newest;
     private boolean closed;
 
     /** A request that no connection has taken yet. */
-    private record Waiting(ClientRequest request, Exchange exchange, CompletableFuture<?> future) {}
+    private record Waiting(
+            ClientRequest request, ClientExchange exchange, CompletableFuture<?> future) {}
 
     /**
      * @param server {@code https://host:port} or the same with http, followed by the common prefix
@@ -101,7 +102,7 @@ public final class Transport implements AutoCloseable {
     /** Sends a request and returns the whole response. Cancelling the future ends the request. */
     public CompletableFuture<ClientResponse> send(ClientRequest request) {
         CompletableFuture<ClientResponse> future = new CompletableFuture<>();
-        enqueue(new Waiting(request, new Exchange.Whole(future), future));
+        enqueue(new Waiting(request, new ClientExchange.Whole(future), future));
         return future;
     }
 
@@ -111,7 +112,7 @@ public final class Transport implements AutoCloseable {
      */
     public CompletableFuture<HttpStream> stream(ClientRequest request) {
         CompletableFuture<HttpStream> future = new CompletableFuture<>();
-        enqueue(new Waiting(request, new Exchange.Streamed(future), future));
+        enqueue(new Waiting(request, new ClientExchange.Streamed(future), future));
         return future;
     }
 
@@ -131,7 +132,7 @@ public final class Transport implements AutoCloseable {
         SslContext now = tls.get();
         if (now != newest) {
             newest = now;
-            List.copyOf(connections).forEach(Connection::retire);
+            List.copyOf(connections).forEach(PooledConnection::retire);
         }
     }
 
@@ -145,7 +146,7 @@ public final class Transport implements AutoCloseable {
                 waiting.remove().exchange.fail(new IOException("the client is closed"));
                 continue;
             }
-            Connection connection = withRoom();
+            PooledConnection connection = withRoom();
             if (connection == null) {
                 connect();
                 return;
@@ -154,8 +155,8 @@ public final class Transport implements AutoCloseable {
         }
     }
 
-    private @Nullable Connection withRoom() {
-        for (Connection connection : connections) {
+    private @Nullable PooledConnection withRoom() {
+        for (PooledConnection connection : connections) {
             if (connection.hasRoom()) {
                 return connection;
             }
@@ -163,7 +164,7 @@ public final class Transport implements AutoCloseable {
         return null;
     }
 
-    private void start(Connection connection, Waiting next) {
+    private void start(PooledConnection connection, Waiting next) {
         if (next.future.isDone()) {
             return;
         }
@@ -177,7 +178,7 @@ public final class Transport implements AutoCloseable {
                 channel ->
                         next.future.whenComplete((response, failure) -> {
                             if (next.future.isCancelled()) {
-                                Connection.close(channel);
+                                PooledConnection.close(channel);
                             }
                         }),
                 () -> {
@@ -208,7 +209,7 @@ public final class Transport implements AutoCloseable {
             return;
         }
         dialled = null;
-        IOException cause = Connection.failure(why);
+        IOException cause = PooledConnection.failure(why);
         List<Waiting> refused = List.copyOf(waiting);
         waiting.clear();
         refused.forEach(request -> request.exchange.fail(cause));
@@ -246,7 +247,7 @@ public final class Transport implements AutoCloseable {
                     }
                     channel.pipeline().remove(refused);
                     if (ApplicationProtocolNames.HTTP_2.equals(handler.applicationProtocol())) {
-                        Connection.Http2.begin(channel, this::connected);
+                        PooledConnection.Http2.begin(channel, this::connected);
                     } else {
                         http1(channel);
                     }
@@ -255,10 +256,10 @@ public final class Transport implements AutoCloseable {
 
     private void http1(Channel channel) {
         channel.pipeline().addLast(new HttpClientCodec());
-        connected(new Connection.Http1(channel));
+        connected(new PooledConnection.Http1(channel));
     }
 
-    private void connected(Connection connection) {
+    private void connected(PooledConnection connection) {
         dialled = null;
         connections.add(connection);
         if (closed) {

@@ -10,8 +10,8 @@ import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.registry.UpdateFunction;
 import io.jarnetes.apiserver.server.registry.Updated;
 import io.jarnetes.apiserver.server.storage.Listing;
+import io.jarnetes.apiserver.server.storage.ObjectWatch;
 import io.jarnetes.apiserver.server.storage.StoredObject;
-import io.jarnetes.apiserver.server.storage.WatchStream;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -91,7 +91,7 @@ public final class PolicyStore implements Store {
     }
 
     @Override
-    public WatchStream watch(RequestContext context, ListOptions options) {
+    public ObjectWatch watch(RequestContext context, ListOptions options) {
         return store.watch(context, options);
     }
 

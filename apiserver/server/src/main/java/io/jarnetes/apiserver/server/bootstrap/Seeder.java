@@ -8,8 +8,8 @@ import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.registry.UpdateFunction;
+import io.jarnetes.apiserver.server.storage.ObjectWatch;
 import io.jarnetes.apiserver.server.storage.WatchEvent;
-import io.jarnetes.apiserver.server.storage.WatchStream;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.kubemodel.Trees;
 import java.time.Duration;
@@ -51,7 +51,7 @@ final class Seeder {
         Map<String, ObjectNode> found = new HashMap<>();
         ListOptions everything =
                 new ListOptions("", "", "", "NotOlderThan", 0, "", true, true, null);
-        try (WatchStream stream =
+        try (ObjectWatch stream =
                 store(group, resource).watch(RequestContext.internal(""), everything)) {
             while (true) {
                 for (WatchEvent event : stream.next(PATIENCE)) {

@@ -36,7 +36,7 @@ final class ApplyVerb {
         this.clock = clock;
     }
 
-    Updated apply(Call call, RequestContext context, AdmissionHook admission) {
+    Updated apply(ResourceCall call, RequestContext context, AdmissionHook admission) {
         boolean force = call.query().flag("force");
         // Without a manager, because the merge itself decides who owns which field.
         return call.store()
@@ -49,7 +49,10 @@ final class ApplyVerb {
     }
 
     private ObjectNode applied(
-            Call call, RequestContext context, @Nullable ObjectNode current, boolean force) {
+            ResourceCall call,
+            RequestContext context,
+            @Nullable ObjectNode current,
+            boolean force) {
         ApplyConfig config = ApplyConfig.read(call.request().body());
         GroupVersionKind kind = call.definition().gvk();
         check(config.object(), kind);
@@ -95,7 +98,7 @@ final class ApplyVerb {
     }
 
     private ObjectNode merged(
-            Call call,
+            ResourceCall call,
             RequestContext context,
             ObjectNode config,
             @Nullable ObjectNode current,

@@ -23,7 +23,7 @@ final class CreationCheck {
     }
 
     /** The same admission, but it checks the permission first. */
-    AdmissionHook before(AdmissionHook admission, Call call) {
+    AdmissionHook before(AdmissionHook admission, ResourceCall call) {
         return new AdmissionHook() {
             @Override
             public void mutate(ObjectNode object, @Nullable ObjectNode old) {
@@ -40,7 +40,7 @@ final class CreationCheck {
         };
     }
 
-    private void check(Call call) {
+    private void check(ResourceCall call) {
         RequestInfo info = call.info();
         Attributes asked =
                 new Attributes(

@@ -24,7 +24,7 @@ final class DeleteVerbs {
         this.admission = admission;
     }
 
-    void handle(Call call) {
+    void handle(ResourceCall call) {
         ObjectNode given = options(call);
         DeleteOptions options = DeleteOptionsReader.read(given);
         RequestContext context =
@@ -46,7 +46,7 @@ final class DeleteVerbs {
     }
 
     private static void one(
-            Call call, RequestContext context, DeleteOptions options, AdmissionHook hook) {
+            ResourceCall call, RequestContext context, DeleteOptions options, AdmissionHook hook) {
         Deletion deletion = call.store().delete(context, call.info().name(), options, hook);
         boolean accepted =
                 !deletion.immediate() && Boolean.FALSE.equals(options.orphanDependents());
@@ -55,14 +55,14 @@ final class DeleteVerbs {
     }
 
     private static void collection(
-            Call call, RequestContext context, DeleteOptions options, AdmissionHook hook) {
+            ResourceCall call, RequestContext context, DeleteOptions options, AdmissionHook hook) {
         ListOptions which = call.query().listOptions();
         Listing listing = call.store().deleteCollection(context, options, which, hook);
         call.answer().send(200, call.encoder().contentType(), call.encoder().list(listing));
     }
 
     /** The options in the body, or those in the query if there is no body. */
-    private ObjectNode options(Call call) {
+    private ObjectNode options(ResourceCall call) {
         if (call.request().body().length == 0) {
             ObjectNode options = call.query().deleteOptions();
             options.put("kind", "DeleteOptions");

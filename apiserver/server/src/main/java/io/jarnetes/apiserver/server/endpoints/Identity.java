@@ -14,7 +14,7 @@ final class Identity {
     /**
      * @throws ApiException 400 if it has another namespace or name, or no name
      */
-    static void check(Call call, ObjectNode object) {
+    static void check(ResourceCall call, ObjectNode object) {
         String namespace = Meta.namespace(object);
         if (!call.namespace().isEmpty()
                 && !namespace.isEmpty()

@@ -15,7 +15,7 @@ final class ReadVerbs {
         this.watches = watches;
     }
 
-    void handle(Call call) throws InterruptedException {
+    void handle(ResourceCall call) throws InterruptedException {
         if (call.query().flag("export")) {
             throw ApiException.badRequest(
                     "the export parameter, deprecated since v1.14, is no longer supported");
@@ -32,14 +32,14 @@ final class ReadVerbs {
         }
     }
 
-    private static void get(Call call) {
+    private static void get(ResourceCall call) {
         String version = call.query().text("resourceVersion");
         StoredObject object =
                 call.store().get(call.readContext(), call.info().parts().get(1), version);
         call.answer().send(200, call.encoder().contentType(), call.encoder().object(object));
     }
 
-    private static void list(Call call) {
+    private static void list(ResourceCall call) {
         ListOptions options = call.query().listOptions();
         Pieces body = call.encoder().list(call.store().list(call.readContext(), options));
         call.answer().send(200, call.encoder().contentType(), body);
@@ -48,7 +48,7 @@ final class ReadVerbs {
     /**
      * @param named whether it is the old {@code /watch/…/NAME}, which watches only that object
      */
-    private void watch(Call call, boolean named) throws InterruptedException {
+    private void watch(ResourceCall call, boolean named) throws InterruptedException {
         ListOptions options = call.query().listOptions();
         if (named) {
             String name = "metadata.name=" + call.info().parts().get(1);

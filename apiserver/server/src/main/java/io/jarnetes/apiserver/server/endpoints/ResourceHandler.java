@@ -11,8 +11,8 @@ import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionChain;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
+import io.jarnetes.apiserver.server.endpoints.connect.ConnectChecks;
 import io.jarnetes.apiserver.server.endpoints.connect.ConnectOptions;
-import io.jarnetes.apiserver.server.endpoints.connect.Connections;
 import io.jarnetes.apiserver.server.endpoints.encoding.Accepted;
 import io.jarnetes.apiserver.server.endpoints.encoding.Encoder;
 import io.jarnetes.apiserver.server.endpoints.encoding.TablePrinter;
@@ -52,7 +52,7 @@ public final class ResourceHandler implements ApiHandler {
     private final ReadVerbs reads;
     private final WriteVerbs writes;
     private final DeleteVerbs deletes;
-    private final Connections connections;
+    private final ConnectChecks connections;
     private final ListForms forms = new ListForms();
     private final AdmissionChain admission;
 
@@ -74,7 +74,7 @@ public final class ResourceHandler implements ApiHandler {
             InstantSource clock) {
         this.table = table;
         this.registry = registry;
-        this.connections = new Connections(registry, clock);
+        this.connections = new ConnectChecks(registry, clock);
         this.admission = admission;
         this.codec = codec;
         this.converter = converter;
@@ -137,7 +137,7 @@ public final class ResourceHandler implements ApiHandler {
     private void admitConnection(
             Subresource sub, ApiRequest request, ApiResponse response, Warnings warnings) {
         RequestInfo info = request.info();
-        if (!Connections.SUBRESOURCES.contains(sub.name()) || sub.name().equals("log")) {
+        if (!ConnectChecks.SUBRESOURCES.contains(sub.name()) || sub.name().equals("log")) {
             return;
         }
         AdmissionAttributes attributes =
@@ -161,7 +161,7 @@ public final class ResourceHandler implements ApiHandler {
         admission.validate(attributes);
     }
 
-    private void handle(Call call) throws Exception {
+    private void handle(ResourceCall call) throws Exception {
         switch (call.request().method()) {
             case "GET" -> reads.handle(call);
             case "POST" -> writes.create(call);
@@ -172,7 +172,7 @@ public final class ResourceHandler implements ApiHandler {
         }
     }
 
-    private Call call(
+    private ResourceCall call(
             ResourceTable served,
             ResourceDefinition definition,
             ApiRequest request,
@@ -204,13 +204,13 @@ public final class ResourceHandler implements ApiHandler {
                         Accepted.of(request, codec.hasProtobuf(kind)),
                         new Query(request.query()).text("includeObject"),
                         forms);
-        return new Call(
+        return new ResourceCall(
                 request,
                 shown,
                 store(definition, info),
                 versions,
                 encoder,
-                new Answer(request, response, warnings),
+                new BodyWriter(request, response, warnings),
                 response);
     }
 
@@ -220,8 +220,8 @@ public final class ResourceHandler implements ApiHandler {
         if (store.isPresent()) {
             return store.get();
         }
-        if (Connections.SUBRESOURCES.contains(info.subresource())) {
-            throw Connections.needsRealNode(info);
+        if (ConnectChecks.SUBRESOURCES.contains(info.subresource())) {
+            throw ConnectChecks.needsRealNode(info);
         }
         String what =
                 info.resource() + (info.subresource().isEmpty() ? "" : "/" + info.subresource());

@@ -10,8 +10,8 @@ import io.jarnetes.apiserver.server.errors.ApiStatus;
 import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
+import io.jarnetes.apiserver.server.storage.ObjectWatch;
 import io.jarnetes.apiserver.server.storage.WatchEvent;
-import io.jarnetes.apiserver.server.storage.WatchStream;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import java.time.Duration;
 import java.util.List;
@@ -57,7 +57,7 @@ public final class WatchHandler {
             ApiResponse response)
             throws InterruptedException {
         WatchFrames frames = WatchFrames.of(encoder);
-        try (WatchStream stream = open(store, context, options)) {
+        try (ObjectWatch stream = open(store, context, options)) {
             start(response, encoder);
             response.onClose(stream::close);
             follow(stream, frames, response, deadline(options));
@@ -81,7 +81,7 @@ public final class WatchHandler {
         }
     }
 
-    private static WatchStream open(Store store, RequestContext context, ListOptions options) {
+    private static ObjectWatch open(Store store, RequestContext context, ListOptions options) {
         try {
             return store.watch(context, options);
         } catch (ApiException e) {
@@ -110,7 +110,7 @@ public final class WatchHandler {
     }
 
     private static void follow(
-            WatchStream stream, WatchFrames frames, ApiResponse response, long deadline)
+            ObjectWatch stream, WatchFrames frames, ApiResponse response, long deadline)
             throws InterruptedException {
         long marksAt = deadline - LAST_BOOKMARK_NANOS;
         boolean marked = marksAt - System.nanoTime() <= 0;

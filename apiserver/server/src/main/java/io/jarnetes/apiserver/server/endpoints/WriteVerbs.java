@@ -45,7 +45,7 @@ final class WriteVerbs {
         this.admission = admission;
     }
 
-    void create(Call call) {
+    void create(ResourceCall call) {
         RequestContext context = call.writeContext("CreateOptions", List.of());
         ObjectNode object =
                 bodies.read(
@@ -69,7 +69,7 @@ final class WriteVerbs {
         return status.path("code").asInt(201);
     }
 
-    void update(Call call) {
+    void update(ResourceCall call) {
         RequestContext context = call.writeContext("UpdateOptions", List.of());
         ObjectNode object =
                 bodies.read(
@@ -91,7 +91,7 @@ final class WriteVerbs {
         send(call, updated.created() ? 201 : 200, updated.object());
     }
 
-    void patch(Call call) {
+    void patch(ResourceCall call) {
         Patcher.Type type = patchType(call.request().headers().first("Content-Type"));
         RequestContext context = call.writeContext("PatchOptions", patchErrors(call, type));
         if (type == Patcher.Type.APPLY) {
@@ -114,7 +114,7 @@ final class WriteVerbs {
         send(call, updated.created() ? 201 : 200, updated.object());
     }
 
-    private static List<FieldError> patchErrors(Call call, Patcher.Type type) {
+    private static List<FieldError> patchErrors(ResourceCall call, Patcher.Type type) {
         if (type != Patcher.Type.APPLY) {
             return call.query().has("force")
                     ? List.of(
@@ -128,7 +128,10 @@ final class WriteVerbs {
     }
 
     private ObjectNode patched(
-            Call call, RequestContext context, Patcher.Type type, @Nullable ObjectNode current) {
+            ResourceCall call,
+            RequestContext context,
+            Patcher.Type type,
+            @Nullable ObjectNode current) {
         if (current == null) {
             throw ApiException.notFound(call.store().resource(), call.info().name());
         }
@@ -201,7 +204,7 @@ final class WriteVerbs {
         throw ApiException.mediaTypeOfRoute();
     }
 
-    private AdmissionHook hook(Call call, RequestContext context) {
+    private AdmissionHook hook(ResourceCall call, RequestContext context) {
         return new AdmissionAdapter(
                 admission,
                 call.info(),
@@ -212,7 +215,7 @@ final class WriteVerbs {
                 call.response()::annotate);
     }
 
-    private static void send(Call call, int code, ObjectNode object) {
+    private static void send(ResourceCall call, int code, ObjectNode object) {
         call.answer().send(code, call.encoder().contentType(), call.encoder().object(object));
     }
 }

@@ -5,5 +5,5 @@ package io.jarnetes.apiserver.server.http;
 interface Application {
 
     /** Must complete the exchange and must not throw. */
-    void serve(Exchange exchange);
+    void serve(ServerExchange exchange);
 }

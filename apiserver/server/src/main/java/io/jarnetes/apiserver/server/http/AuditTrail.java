@@ -36,7 +36,7 @@ final class AuditTrail {
                     .withZone(ZoneOffset.UTC);
 
     private final Auditor auditor;
-    private final Exchange exchange;
+    private final ServerExchange exchange;
     private final Attributes asked;
     private final @Nullable UserInfo user;
     private final Verdict verdict;
@@ -48,7 +48,7 @@ final class AuditTrail {
 
     AuditTrail(
             Auditor auditor,
-            Exchange exchange,
+            ServerExchange exchange,
             Attributes asked,
             @Nullable UserInfo user,
             Verdict verdict) {

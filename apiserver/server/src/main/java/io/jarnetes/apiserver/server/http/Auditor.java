@@ -43,7 +43,7 @@ public final class Auditor implements AutoCloseable {
      *
      * @param user the real user; null if authentication failed
      */
-    @Nullable AuditTrail begin(Exchange exchange, Attributes asked, @Nullable UserInfo user) {
+    @Nullable AuditTrail begin(ServerExchange exchange, Attributes asked, @Nullable UserInfo user) {
         AuditPolicy.Verdict verdict = policy.judge(user, asked);
         return verdict.level() == AuditPolicy.Level.NONE
                 ? null
@@ -51,7 +51,7 @@ public final class Auditor implements AutoCloseable {
     }
 
     /** Records a request that was refused before its user was known. */
-    void refused(Exchange exchange, Attributes asked, ApiStatus status) {
+    void refused(ServerExchange exchange, Attributes asked, ApiStatus status) {
         AuditTrail trail = begin(exchange, asked, null);
         if (trail != null) {
             trail.refused(status);

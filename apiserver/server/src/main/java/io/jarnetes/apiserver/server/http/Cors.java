@@ -19,7 +19,7 @@ final class Cors {
     }
 
     /** Whether this was a browser's preflight request, which has been answered now. */
-    boolean answers(Exchange exchange) {
+    boolean answers(ServerExchange exchange) {
         String origin = exchange.headers().get("Origin", "");
         if (origin.isEmpty() || origins.stream().noneMatch(each -> each.matcher(origin).find())) {
             return false;

@@ -30,12 +30,12 @@ public final class Deadlines implements AutoCloseable {
      * hashing the request.
      */
     static final class Entry {
-        private final Exchange exchange;
+        private final ServerExchange exchange;
         private final Thread server;
         private final long nanos;
         private boolean served;
 
-        private Entry(Exchange exchange, Thread server, long nanos) {
+        private Entry(ServerExchange exchange, Thread server, long nanos) {
             this.exchange = exchange;
             this.server = server;
             this.nanos = nanos;
@@ -67,7 +67,7 @@ public final class Deadlines implements AutoCloseable {
      *
      * @param nanos its deadline, by {@link System#nanoTime}
      */
-    Entry add(Exchange exchange, long nanos) {
+    Entry add(ServerExchange exchange, long nanos) {
         Entry entry = new Entry(exchange, Thread.currentThread(), nanos);
         entries.add(entry);
         if (nanos - wakesAt < 0) {

@@ -51,7 +51,7 @@ final class ExchangeHandler extends ChannelInboundHandlerAdapter {
 
     private static final int MAX_LINGERS = 20;
 
-    private final Connection connection;
+    private final ConnectionInfo connection;
     private final Application application;
     private final RequestExecutor executor;
     private final InFlight inFlight;
@@ -61,10 +61,10 @@ final class ExchangeHandler extends ChannelInboundHandlerAdapter {
     private ByteArrayOutputStream body = new ByteArrayOutputStream(0);
     private int drained;
     private boolean hasRead;
-    private @Nullable Exchange current;
+    private @Nullable ServerExchange current;
 
     ExchangeHandler(
-            Connection connection,
+            ConnectionInfo connection,
             Application application,
             RequestExecutor executor,
             InFlight inFlight) {
@@ -175,9 +175,9 @@ final class ExchangeHandler extends ChannelInboundHandlerAdapter {
     private void dispatch(ChannelHandlerContext context, HttpRequest request) {
         byte[] bytes = body.toByteArray();
         body = new ByteArrayOutputStream(0);
-        Exchange[] self = new Exchange[1];
-        Exchange exchange =
-                new Exchange(
+        ServerExchange[] self = new ServerExchange[1];
+        ServerExchange exchange =
+                new ServerExchange(
                         context.channel(),
                         connection,
                         request,
@@ -206,7 +206,7 @@ final class ExchangeHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void finished(ChannelHandlerContext context, Exchange exchange) {
+    private void finished(ChannelHandlerContext context, ServerExchange exchange) {
         if (current != exchange) {
             return;
         }
@@ -236,7 +236,7 @@ final class ExchangeHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        Exchange exchange = current;
+        ServerExchange exchange = current;
         if (exchange != null) {
             exchange.writabilityChanged();
         }
@@ -247,7 +247,7 @@ final class ExchangeHandler extends ChannelInboundHandlerAdapter {
     public void channelInactive(ChannelHandlerContext context) {
         waiting.forEach(ReferenceCountUtil::release);
         waiting.clear();
-        Exchange exchange = current;
+        ServerExchange exchange = current;
         if (exchange != null) {
             exchange.peerGone();
         }

@@ -21,7 +21,7 @@ final class FailedRequests {
     }
 
     /** Sends the error, or breaks off a response that has begun. */
-    void answer(Exchange exchange, ApiException refused, Map<String, List<String>> query) {
+    void answer(ServerExchange exchange, ApiException refused, Map<String, List<String>> query) {
         if (exchange.started()) {
             exchange.abort();
             return;
@@ -40,7 +40,7 @@ final class FailedRequests {
     }
 
     /** Logs an exception that nobody expected, and answers with an internal error. */
-    void recover(Exchange exchange, Throwable broken, Map<String, List<String>> query) {
+    void recover(ServerExchange exchange, Throwable broken, Map<String, List<String>> query) {
         if (exchange.timedOut()) {
             // The request has timed out and its thread was interrupted, so the exception only
             // results from that.

@@ -9,13 +9,13 @@ final class InFlight {
 
     private static final long LOOK_MILLIS = 5;
 
-    private final Set<Exchange> exchanges = ConcurrentHashMap.newKeySet();
+    private final Set<ServerExchange> exchanges = ConcurrentHashMap.newKeySet();
 
-    void add(Exchange exchange) {
+    void add(ServerExchange exchange) {
         exchanges.add(exchange);
     }
 
-    void remove(Exchange exchange) {
+    void remove(ServerExchange exchange) {
         exchanges.remove(exchange);
     }
 
@@ -35,7 +35,7 @@ final class InFlight {
     }
 
     private void endLongRunning() {
-        for (Exchange exchange : exchanges) {
+        for (ServerExchange exchange : exchanges) {
             if (exchange.longRunning()) {
                 exchange.stop();
             }

@@ -46,7 +46,7 @@ final class Protocols {
     record Server(
             Application application, RequestExecutor executor, InFlight inFlight, int maxStreams) {
 
-        ExchangeHandler handler(Connection connection, RequestExecutor runner) {
+        ExchangeHandler handler(ConnectionInfo connection, RequestExecutor runner) {
             return new ExchangeHandler(connection, application, runner, inFlight);
         }
     }
@@ -57,7 +57,7 @@ final class Protocols {
 
     /** HTTP/1.1 without TLS, for {@link PlainLoopback}. */
     static void installPlain(Channel channel, Server server) {
-        http1(channel.pipeline(), Connection.of(channel), server);
+        http1(channel.pipeline(), ConnectionInfo.of(channel), server);
     }
 
     private static final class Negotiation extends ApplicationProtocolNegotiationHandler {
@@ -71,7 +71,7 @@ final class Protocols {
 
         @Override
         protected void configurePipeline(ChannelHandlerContext context, String protocol) {
-            Connection connection = Connection.of(context.channel());
+            ConnectionInfo connection = ConnectionInfo.of(context.channel());
             if (protocol.equals(ApplicationProtocolNames.HTTP_2)) {
                 http2(context.pipeline(), connection, server);
             } else {
@@ -105,13 +105,13 @@ final class Protocols {
         }
     }
 
-    private static void http1(ChannelPipeline pipeline, Connection connection, Server server) {
+    private static void http1(ChannelPipeline pipeline, ConnectionInfo connection, Server server) {
         pipeline.addLast(
                 new HttpServerCodec(MAX_HEADER_BYTES, MAX_HEADER_BYTES, MAX_CHUNK_BYTES),
                 server.handler(connection, server.executor()));
     }
 
-    private static void http2(ChannelPipeline pipeline, Connection connection, Server server) {
+    private static void http2(ChannelPipeline pipeline, ConnectionInfo connection, Server server) {
         Http2Settings settings =
                 Http2Settings.defaultSettings()
                         .maxConcurrentStreams(server.maxStreams())

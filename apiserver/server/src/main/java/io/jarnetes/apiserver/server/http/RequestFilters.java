@@ -131,7 +131,7 @@ public final class RequestFilters implements Application {
     }
 
     @Override
-    public void serve(Exchange exchange) {
+    public void serve(ServerExchange exchange) {
         long start = System.nanoTime();
         exchange.preset("Audit-Id", auditId(exchange.headers()));
         exchange.preset("Cache-Control", "no-cache, private");
@@ -190,7 +190,7 @@ public final class RequestFilters implements Application {
     }
 
     private void inTime(
-            Exchange exchange, RequestInfo info, Map<String, List<String>> query, long start)
+            ServerExchange exchange, RequestInfo info, Map<String, List<String>> query, long start)
             throws Exception {
         if (settings.goawayChance() > 0
                 && ThreadLocalRandom.current().nextDouble() < settings.goawayChance()) {
@@ -228,7 +228,7 @@ public final class RequestFilters implements Application {
         return shorter ? wish : settings.requestTimeout();
     }
 
-    private void pass(Exchange exchange, RequestInfo info, Map<String, List<String>> query)
+    private void pass(ServerExchange exchange, RequestInfo info, Map<String, List<String>> query)
             throws Exception {
         if (cors.answers(exchange)) {
             return;
@@ -265,7 +265,7 @@ public final class RequestFilters implements Application {
      * The request's seat in flow control; null if flow control is off or has no configuration yet.
      */
     private @Nullable Seat seat(
-            Exchange exchange, Attributes asked, Map<String, List<String>> query)
+            ServerExchange exchange, Attributes asked, Map<String, List<String>> query)
             throws TooManyRequestsException {
         Flow flow = flows == null ? null : flows.classify(asked);
         if (flows == null || flow == null) {
@@ -283,7 +283,7 @@ public final class RequestFilters implements Application {
     }
 
     private void counted(
-            Exchange exchange,
+            ServerExchange exchange,
             RequestInfo info,
             Map<String, List<String>> query,
             Attributes asked,
@@ -316,7 +316,7 @@ public final class RequestFilters implements Application {
                         || LONG_SUBRESOURCES.contains(info.subresource()));
     }
 
-    private UserInfo authenticate(Exchange exchange, String path) {
+    private UserInfo authenticate(ServerExchange exchange, String path) {
         AuthenticationRequest request =
                 new AuthenticationRequest(
                         name -> exchange.headers().getAll(name),
@@ -374,7 +374,10 @@ public final class RequestFilters implements Application {
     }
 
     private void dispatch(
-            Exchange exchange, RequestInfo info, Map<String, List<String>> query, UserInfo user)
+            ServerExchange exchange,
+            RequestInfo info,
+            Map<String, List<String>> query,
+            UserInfo user)
             throws Exception {
         Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (String name : exchange.headers().names()) {

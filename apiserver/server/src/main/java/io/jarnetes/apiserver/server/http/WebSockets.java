@@ -31,7 +31,7 @@ final class WebSockets {
     }
 
     /** Switches the connection to WebSocket, and returns the writer of its messages. */
-    static Exchange.AnswerWriter accept(Exchange exchange, String contentType) {
+    static ServerExchange.AnswerWriter accept(ServerExchange exchange, String contentType) {
         Channel channel = exchange.channel();
         HttpRequest head = exchange.head();
         WebSocketServerHandshaker handshaker =
@@ -53,7 +53,8 @@ final class WebSockets {
         return new Messages(exchange, contentType.startsWith("application/json"));
     }
 
-    private record Messages(Exchange exchange, boolean text) implements Exchange.AnswerWriter {
+    private record Messages(ServerExchange exchange, boolean text)
+            implements ServerExchange.AnswerWriter {
 
         @Override
         public void write(byte[] bytes) {

@@ -4,9 +4,9 @@ import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
+import io.jarnetes.apiserver.server.storage.ObjectWatch;
 import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.storage.WatchEvent;
-import io.jarnetes.apiserver.server.storage.WatchStream;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
@@ -34,7 +34,7 @@ public final class Informer implements AutoCloseable {
     private final CompletableFuture<Void> synced = new CompletableFuture<>();
     private final Thread thread;
     private volatile boolean closed;
-    private volatile @Nullable WatchStream stream;
+    private volatile @Nullable ObjectWatch stream;
 
     /** Receives what an informer sees; called only by its thread. */
     public interface Sink {
@@ -90,7 +90,7 @@ public final class Informer implements AutoCloseable {
 
     private void follow() {
         while (!closed) {
-            try (WatchStream watch = open()) {
+            try (ObjectWatch watch = open()) {
                 stream = watch;
                 read(watch);
             } catch (InterruptedException e) {
@@ -107,7 +107,7 @@ public final class Informer implements AutoCloseable {
         }
     }
 
-    private WatchStream open() {
+    private ObjectWatch open() {
         return store.watch(
                 RequestContext.internal(""),
                 new ListOptions("", "", "", "NotOlderThan", 0, "", true, true, null));
@@ -122,7 +122,7 @@ public final class Informer implements AutoCloseable {
         }
     }
 
-    private void read(WatchStream watch) throws InterruptedException {
+    private void read(ObjectWatch watch) throws InterruptedException {
         Map<String, ObjectNode> initial = new LinkedHashMap<>();
         boolean beginning = true;
         while (!closed) {
@@ -175,7 +175,7 @@ public final class Informer implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        WatchStream open = stream;
+        ObjectWatch open = stream;
         if (open != null) {
             open.close();
         }

@@ -211,7 +211,9 @@ public final class JsonPatch {
     private static void test(Place path, @Nullable JsonNode there, JsonNode wanted)
             throws PatchException {
         boolean same =
-                there == null || there.isNull() ? wanted.isNull() : Same.equal(there, wanted);
+                there == null || there.isNull()
+                        ? wanted.isNull()
+                        : JsonEquality.equal(there, wanted);
         if (!same) {
             throw fail("testing value " + path.text + " failed: test failed");
         }

@@ -24,7 +24,7 @@ final class ListOrder {
         JsonNode wanted = key == null ? item : StrategicMergePatch.keyOf(item, key);
         for (int i = 0; i < list.size(); i++) {
             JsonNode there = key == null ? list.get(i) : list.get(i).get(key);
-            if (there != null && Same.equal(wanted, there)) {
+            if (there != null && JsonEquality.equal(wanted, there)) {
                 return i;
             }
         }

@@ -168,7 +168,7 @@ public final class StrategicMergePatch {
     }
 
     static boolean contains(ArrayNode list, JsonNode item) {
-        return list.valueStream().anyMatch(there -> Same.equal(there, item));
+        return list.valueStream().anyMatch(there -> JsonEquality.equal(there, item));
     }
 
     /**
@@ -189,7 +189,8 @@ public final class StrategicMergePatch {
             switch (directive.asString("")) {
                 case "delete" -> {
                     JsonNode value = keyOf(item, key);
-                    original.removeIf(there -> there.has(key) && Same.equal(value, there.get(key)));
+                    original.removeIf(
+                            there -> there.has(key) && JsonEquality.equal(value, there.get(key)));
                 }
                 case "replace" -> replace = true;
                 case "merge" ->

@@ -3,8 +3,8 @@ package io.jarnetes.apiserver.server.registry;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.storage.Listing;
+import io.jarnetes.apiserver.server.storage.ObjectWatch;
 import io.jarnetes.apiserver.server.storage.StoredObject;
-import io.jarnetes.apiserver.server.storage.WatchStream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -40,7 +40,7 @@ public interface Store {
         throw ApiException.methodNotSupported(resource(), "list");
     }
 
-    default WatchStream watch(RequestContext context, ListOptions options) {
+    default ObjectWatch watch(RequestContext context, ListOptions options) {
         throw ApiException.methodNotSupported(resource(), "watch");
     }
 

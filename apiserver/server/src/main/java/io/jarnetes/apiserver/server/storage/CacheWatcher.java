@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: the feed's thread adds events, and one reader takes them.
  */
-final class CacheWatcher implements WatchStream {
+final class CacheWatcher implements ObjectWatch {
 
     static final int CAPACITY = 2_000;
     private static final int BURST = 256;

@@ -43,7 +43,7 @@ final class Cacher implements EtcdFeed.Sink {
     private final Supervisor supervisor;
     private final Log log;
     private final BargingLock lock = new BargingLock();
-    private final Watchers watchers = new Watchers();
+    private final IndexedWatchers watchers = new IndexedWatchers();
     private final EventHistory history = new EventHistory();
     private final ArrayDeque<EtcdKv.Event> early = new ArrayDeque<>();
     private SortedSnapshot<StoredObject> objects = SortedSnapshot.empty();

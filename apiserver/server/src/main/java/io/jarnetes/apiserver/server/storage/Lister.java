@@ -96,7 +96,7 @@ public final class Lister {
      * @param resourceVersion -1 when none was given
      * @param sendInitialEvents null when not given
      */
-    public WatchStream watch(
+    public ObjectWatch watch(
             Selection selection,
             long resourceVersion,
             boolean bookmarks,

@@ -138,12 +138,12 @@ public final class ResourceStorage {
     }
 
     /** See {@link Lister#watch}. */
-    public WatchStream watch(
+    public ObjectWatch watch(
             Selection selection,
             long revision,
             boolean bookmarks,
             @Nullable Boolean initialEvents) {
-        WatchStream stream = lister.watch(selection, revision, bookmarks, initialEvents);
+        ObjectWatch stream = lister.watch(selection, revision, bookmarks, initialEvents);
         return view == null ? stream : view.show(stream, selection.converted());
     }
 

@@ -101,8 +101,8 @@ final class VersionView {
     /**
      * @param filter of converted objects; null for none
      */
-    WatchStream show(WatchStream stream, @Nullable Predicate<StoredObject> filter) {
-        return new WatchStream() {
+    ObjectWatch show(ObjectWatch stream, @Nullable Predicate<StoredObject> filter) {
+        return new ObjectWatch() {
             @Override
             public List<WatchEvent> next(Duration wait) throws InterruptedException {
                 List<WatchEvent> events = new ArrayList<>();

@@ -358,7 +358,7 @@ class HttpServerTest {
         }
     }
 
-    private static void watch(Exchange exchange) {
+    private static void watch(ServerExchange exchange) {
         CompletableFuture<Void> ended = new CompletableFuture<>();
         exchange.onClose(() -> ended.complete(null));
         exchange.start(200, List.of());

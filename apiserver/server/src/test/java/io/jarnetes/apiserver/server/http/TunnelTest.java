@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 class TunnelTest {
 
     /** The other server sends back what it receives. */
-    private static void echo(Exchange exchange) {
+    private static void echo(ServerExchange exchange) {
         try (PipedInputStream in = new PipedInputStream()) {
             exchange.tunnel(
                     List.of(Map.entry("Connection", "Upgrade"), Map.entry("Upgrade", "echo")),

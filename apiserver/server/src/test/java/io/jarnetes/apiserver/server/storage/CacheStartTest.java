@@ -75,7 +75,7 @@ class CacheStartTest {
     }
 
     /** The next {@code count} changes, each with type and key. */
-    private static List<String> changes(WatchStream stream, int count) throws Exception {
+    private static List<String> changes(ObjectWatch stream, int count) throws Exception {
         List<String> seen = new ArrayList<>();
         while (seen.size() < count) {
             for (WatchEvent event : stream.next(Duration.ofSeconds(10))) {
@@ -93,7 +93,7 @@ class CacheStartTest {
         long answered = write("x");
         write("y");
         kv.delete(PREFIX + "a/old");
-        try (WatchStream stream = resource.lister().watch(ALL, answered, false, null)) {
+        try (ObjectWatch stream = resource.lister().watch(ALL, answered, false, null)) {
             assertThat(changes(stream, 2)).containsExactly("ADDED a/y", "DELETED a/old");
         }
         assertThat(list(-1)).containsExactly("a/x", "a/y");
@@ -107,7 +107,7 @@ class CacheStartTest {
         Eventually.until("the cache to be there", () -> resource.cacher().ready());
         write("y");
         kv.compact(kv.revision());
-        try (WatchStream stream = resource.lister().watch(ALL, answered, false, null)) {
+        try (ObjectWatch stream = resource.lister().watch(ALL, answered, false, null)) {
             assertThat(changes(stream, 1)).containsExactly("ADDED a/y");
         }
     }
@@ -119,7 +119,7 @@ class CacheStartTest {
         write("y");
         kv.compact(kv.revision());
         assertThat(list(-1)).containsExactly("a/x", "a/y");
-        try (WatchStream stream = resource.lister().watch(ALL, answered, false, null)) {
+        try (ObjectWatch stream = resource.lister().watch(ALL, answered, false, null)) {
             assertThat(changes(stream, 1)).containsExactly("ADDED a/y");
         }
     }
@@ -201,7 +201,7 @@ class CacheStartTest {
                 .hasMessageContaining("unable to decode key \"/registry/configmaps/a/bad\": ");
         assertThatThrownBy(() -> resource.get(PREFIX + "a/bad"))
                 .hasMessageContaining("/registry/configmaps/a/bad");
-        try (WatchStream stream = resource.lister().watch(ALL, -1, false, true)) {
+        try (ObjectWatch stream = resource.lister().watch(ALL, -1, false, true)) {
             assertThat(changes(stream, 1)).containsExactly("ADDED a/x");
             write("y");
             write("bad");
@@ -215,7 +215,7 @@ class CacheStartTest {
         write("x");
         storage.start();
         long now = kv.revision();
-        try (WatchStream stream = resource.lister().watch(ALL, now, false, null)) {
+        try (ObjectWatch stream = resource.lister().watch(ALL, now, false, null)) {
             spoil("x");
             Eventually.until("the cache to see it", () -> resource.cacher().broken(PREFIX + "a/x"));
             assertThatThrownBy(() -> list(0)).hasMessageContaining("a/x");

@@ -218,7 +218,7 @@ class CacherHistoryTest {
             Selection selection = selection(random);
             long since = Math.max(2, anyRevision(random));
             boolean fromState = random.nextInt(3) == 0;
-            WatchStream stream =
+            ObjectWatch stream =
                     fromState
                             ? lister.watch(selection, -1, true, true)
                             : lister.watch(selection, since, false, null);
@@ -234,7 +234,7 @@ class CacherHistoryTest {
     }
 
     /** A watch, and the state that its reader knows. */
-    private record Watched(Selection selection, WatchStream stream, TreeMap<String, Long> known) {
+    private record Watched(Selection selection, ObjectWatch stream, TreeMap<String, Long> known) {
 
         void readUntil(NavigableMap<String, Long> end, String what) throws InterruptedException {
             long last = 0;
@@ -296,9 +296,9 @@ class CacherHistoryTest {
     @Test
     void aSlowWatchIsClosedAfterItsBufferedEvents() throws Exception {
         history(new Random(3), 5);
-        WatchStream slow = lister.watch(Selection.all(PREFIX), kv.revision(), false, null);
+        ObjectWatch slow = lister.watch(Selection.all(PREFIX), kv.revision(), false, null);
         Selection probe = new Selection(PREFIX + "b/probe", true, null);
-        WatchStream probed = lister.watch(probe, kv.revision(), false, null);
+        ObjectWatch probed = lister.watch(probe, kv.revision(), false, null);
         for (int i = 0; i <= CacheWatcher.CAPACITY; i++) {
             write(PREFIX + "a/slow", i % 2 == 0);
         }
@@ -320,7 +320,7 @@ class CacherHistoryTest {
         assertThat(told).isEqualTo(CacheWatcher.CAPACITY);
         assertThat(slow.ended()).isTrue();
         // A client that returns with the last version that it has seen misses nothing.
-        try (WatchStream again = lister.watch(Selection.all(PREFIX), last, false, null)) {
+        try (ObjectWatch again = lister.watch(Selection.all(PREFIX), last, false, null)) {
             List<WatchEvent> events = again.next(Duration.ofSeconds(20));
             assertThat(((WatchEvent.Change) events.getFirst()).object().revision())
                     .isEqualTo(last + 1);

@@ -68,8 +68,8 @@ class VersionViewTest {
 
     @Test
     void aWatchSendsObjectsInItsVersion() throws InterruptedException {
-        WatchStream raw =
-                new WatchStream() {
+        ObjectWatch raw =
+                new ObjectWatch() {
                     @Override
                     public List<WatchEvent> next(Duration timeout) {
                         return List.of(

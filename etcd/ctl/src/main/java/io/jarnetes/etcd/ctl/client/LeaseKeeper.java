@@ -24,13 +24,13 @@ public final class LeaseKeeper implements AutoCloseable {
     private Deadline end;
 
     /**
-     * @param patience how long the first answer may take
+     * @param timeout how long the first answer may take
      */
-    public LeaseKeeper(Client client, long id, Duration patience) {
+    public LeaseKeeper(Client client, long id, Duration timeout) {
         this.client = client;
         this.id = id;
         this.dueNanos = System.nanoTime();
-        this.end = Deadline.in(patience);
+        this.end = Deadline.in(timeout);
     }
 
     /**

@@ -11,16 +11,16 @@ import java.util.stream.Collectors;
 public final class Runner {
     private final Command root;
     private final Invocation invocation;
-    private final Manners manners;
+    private final UsageStyle style;
 
     public Runner(Command root, Invocation invocation) {
-        this(root, invocation, Manners.PLAIN);
+        this(root, invocation, UsageStyle.PLAIN);
     }
 
-    public Runner(Command root, Invocation invocation, Manners manners) {
+    public Runner(Command root, Invocation invocation, UsageStyle style) {
         this.root = root;
         this.invocation = invocation;
-        this.manners = manners;
+        this.style = style;
     }
 
     /** A command and its remaining words. */
@@ -41,7 +41,7 @@ public final class Runner {
         try {
             List<String> args = ArgumentParser.parse(command.flags(), words);
             if (command.wantsHelp() || command.action() == null) {
-                invocation.out().print(manners.help(command));
+                invocation.out().print(style.help(command));
                 return 0;
             }
             check(command, args);
@@ -130,12 +130,12 @@ public final class Runner {
 
     private int misused(Command command, String message) {
         invocation.err().println("Error: " + message);
-        if (manners.usageOnStandardOutput()) {
-            invocation.out().print(manners.usage(command));
+        if (style.usageOnStandardOutput()) {
+            invocation.out().print(style.usage(command));
             invocation.out().flush();
             invocation.err().println();
         } else {
-            invocation.err().println(manners.usage(command));
+            invocation.err().println(style.usage(command));
         }
         return repeat(message);
     }
@@ -154,7 +154,7 @@ public final class Runner {
     }
 
     private int repeat(String message) {
-        if (manners.repeatsErrors()) {
+        if (style.repeatsErrors()) {
             invocation.err().println("Error: " + message);
         }
         return ExitException.ERROR;
@@ -167,11 +167,11 @@ public final class Runner {
             invocation.err().println("Unknown help topic [`" + String.join("` `", topic) + "`]");
             // At this point, cobra hasn't added the help flag to the root yet.
             root.hideHelp();
-            String usage = manners.usage(root);
-            (manners.usageOnStandardOutput() ? invocation.out() : invocation.err()).print(usage);
+            String usage = style.usage(root);
+            (style.usageOnStandardOutput() ? invocation.out() : invocation.err()).print(usage);
             return 0;
         }
-        invocation.out().print(manners.help(found.command()));
+        invocation.out().print(style.help(found.command()));
         return 0;
     }
 }

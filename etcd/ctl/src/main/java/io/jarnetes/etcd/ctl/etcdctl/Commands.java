@@ -92,7 +92,7 @@ final class Commands {
         root.add(DowngradeCommands.group(tool).hidden(tool.at35()));
         if (tool.at37()) {
             root.add(
-                    new Command(GroupedManners.OPTIONS, "Show the global command-line flags")
+                    new Command(GroupedUsageStyle.OPTIONS, "Show the global command-line flags")
                             .declaredBy(command -> options(tool, command)));
         }
         return root;

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.etcd.ctl.command.Runner;
+import io.jarnetes.etcd.ctl.etcdctl.session.ChildExit;
 import io.jarnetes.etcd.ctl.etcdctl.session.Compatibility;
-import io.jarnetes.etcd.ctl.etcdctl.session.External;
 import io.jarnetes.etcd.ctl.etcdctl.session.Terminal;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
 import io.jarnetes.etcd.ctl.v2.Host;
@@ -46,8 +46,8 @@ public final class EtcdctlProgram implements Program {
     @Override
     public int run(Invocation invocation) {
         List<String> args = RawArguments.of(invocation.args());
-        Gate outGate = new Gate(new BufferedOutputStream(invocation.out(), OUT_BYTES));
-        Gate errGate = new Gate(invocation.err());
+        OutputGate outGate = new OutputGate(new BufferedOutputStream(invocation.out(), OUT_BYTES));
+        OutputGate errGate = new OutputGate(invocation.err());
         PrintStream out = new PrintStream(outGate, false, ISO_8859_1);
         PrintStream err = new PrintStream(errGate, true, ISO_8859_1);
         CompletableFuture<Integer> status = new CompletableFuture<>();
@@ -77,8 +77,8 @@ public final class EtcdctlProgram implements Program {
                                                                 Commands.root(tool),
                                                                 own,
                                                                 tool.at37()
-                                                                        ? new GroupedManners()
-                                                                        : new EtcdManners(tool))
+                                                                        ? new GroupedUsageStyle()
+                                                                        : new EtcdUsageStyle(tool))
                                                         .run());
                             } catch (Exception | Error e) {
                                 status.completeExceptionally(e);
@@ -118,7 +118,7 @@ public final class EtcdctlProgram implements Program {
     }
 
     private static boolean isRun(Tool tool, List<String> words, Map<String, String> env) {
-        String problem = External.run(tool, words, env).problem();
+        String problem = ChildExit.run(tool, words, env).problem();
         if (problem.startsWith("exec: ")) {
             tool.err().println(problem);
             return false;

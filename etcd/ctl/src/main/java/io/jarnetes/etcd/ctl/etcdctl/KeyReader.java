@@ -42,7 +42,7 @@ public final class KeyReader implements AutoCloseable {
     private static final long CATCH_UP_NANOS = 300_000_000;
 
     private final Client client;
-    private final Duration patience;
+    private final Duration timeout;
 
     /**
      * A key after one write.
@@ -80,7 +80,7 @@ public final class KeyReader implements AutoCloseable {
 
     /** The configuration's dial time-out is also the time-out for each response. */
     public KeyReader(ClientConfig config) {
-        patience = config.dialTimeout();
+        timeout = config.dialTimeout();
         // Don't log retries; the last failure is thrown.
         client = new Client(config, new ClientLog(OutputStream.nullOutputStream(), false, ""));
     }
@@ -119,7 +119,7 @@ public final class KeyReader implements AutoCloseable {
     }
 
     private RangeResponse range(RangeRequest.Builder request) {
-        return client.call(Methods.range(), request.build(), Deadline.in(patience));
+        return client.call(Methods.range(), request.build(), Deadline.in(timeout));
     }
 
     /**
@@ -195,7 +195,7 @@ public final class KeyReader implements AutoCloseable {
      * up.
      */
     private void requestProgress(Watch watch) {
-        long end = System.nanoTime() + patience.toNanos();
+        long end = System.nanoTime() + timeout.toNanos();
         while (!Thread.interrupted()) {
             try {
                 watch.requestProgress();

@@ -21,15 +21,15 @@ final class Defrag {
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private final Invocation invocation;
-    private final Optional<Duration> patience;
+    private final Optional<Duration> lockTimeout;
     private final Log log;
 
     /**
-     * @param patience how long to wait; empty for no limit
+     * @param lockTimeout how long to wait; empty for no limit
      */
-    Defrag(Invocation invocation, Optional<Duration> patience) {
+    Defrag(Invocation invocation, Optional<Duration> lockTimeout) {
         this.invocation = invocation;
-        this.patience = patience;
+        this.lockTimeout = lockTimeout;
         this.log = new ConsoleLog(invocation.err(), "backend/backend.go:1");
     }
 
@@ -85,10 +85,10 @@ final class Defrag {
                 return Backend.open(
                         Disk.real(),
                         file,
-                        Options.DEFAULTS.withLockTimeout(patience.orElse(PATIENCE)),
+                        Options.DEFAULTS.withLockTimeout(lockTimeout.orElse(PATIENCE)),
                         BackendOptions.defaults());
             } catch (FileLockedException e) {
-                if (patience.isPresent() || invocation.stop().isDone()) {
+                if (lockTimeout.isPresent() || invocation.stop().isDone()) {
                     throw e;
                 }
                 if (!said) {

@@ -82,7 +82,8 @@ public final class EtcdutlProgram implements Program {
                                         "",
                                         "Required. Defragments a data directory not in use by"
                                                 + " etcd."));
-        return command.does(args -> new Defrag(invocation, settings.patience()).run(dataDir.get()));
+        return command.does(
+                args -> new Defrag(invocation, settings.lockTimeout()).run(dataDir.get()));
     }
 
     private static Command version(Invocation invocation) {

@@ -57,7 +57,7 @@ record Settings(
     }
 
     /** How long to wait for a db that is open elsewhere; empty for no limit. */
-    Optional<Duration> patience() {
+    Optional<Duration> lockTimeout() {
         return isTimed() && timeout.get().isPositive()
                 ? Optional.of(timeout.get())
                 : Optional.empty();
@@ -66,7 +66,7 @@ record Settings(
     /** The options for opening a db that may be open elsewhere. */
     Options opening() {
         return isTimed()
-                ? Options.DEFAULTS.withLockTimeout(patience().orElse(FOREVER))
+                ? Options.DEFAULTS.withLockTimeout(lockTimeout().orElse(FOREVER))
                 : Options.DEFAULTS;
     }
 

@@ -46,13 +46,17 @@ class BackupExchangeTest {
     @MethodSource("backups")
     void newClustersStartFromABackup(String source, boolean withV3, int snapshotCount)
             throws IOException {
-        Make make = source.equals("ours") ? Make.ours("3.5") : Make.theirs(source);
+        ServerProgram serverProgram =
+                source.equals("ours") ? ServerProgram.ours("3.5") : ServerProgram.theirs(source);
         Place place = Place.cluster(folder.resolve("source"), 1).getFirst();
         String keys;
         Contents before;
         try (Server server =
                         Server.start(
-                                make, place, "--enable-v2", "--snapshot-count=" + snapshotCount);
+                                serverProgram,
+                                place,
+                                "--enable-v2",
+                                "--snapshot-count=" + snapshotCount);
                 Hand hand = server.hand()) {
             for (int i = 0; i < KEYS; i++) {
                 hand.putV2("folder/key" + i, "value" + i);
@@ -64,23 +68,29 @@ class BackupExchangeTest {
         }
         Ctl theirs = new Ctl.Theirs(UPSTREAM);
         Ctl ours = new Ctl.Ours("3.5");
-        begins(Make.theirs(UPSTREAM), theirs, place, withV3, keys, before);
-        begins(Make.theirs(UPSTREAM), ours, place, withV3, keys, before);
-        begins(Make.ours("3.5"), ours, place, withV3, keys, before);
-        begins(Make.ours("3.5"), theirs, place, withV3, keys, before);
+        begins(ServerProgram.theirs(UPSTREAM), theirs, place, withV3, keys, before);
+        begins(ServerProgram.theirs(UPSTREAM), ours, place, withV3, keys, before);
+        begins(ServerProgram.ours("3.5"), ours, place, withV3, keys, before);
+        begins(ServerProgram.ours("3.5"), theirs, place, withV3, keys, before);
     }
 
     private void begins(
-            Make make, Ctl ctl, Place source, boolean withV3, String keys, Contents before)
+            ServerProgram serverProgram,
+            Ctl ctl,
+            Place source,
+            boolean withV3,
+            String keys,
+            Contents before)
             throws IOException {
-        String name = ctl.getClass().getSimpleName() + "-" + make.ours();
+        String name = ctl.getClass().getSimpleName() + "-" + serverProgram.ours();
         Place copy = source.in(folder.resolve(name));
         backup(ctl, source.data(), copy.data(), withV3);
         if (ctl instanceof Ctl.Ours) {
             assertThat(Files.getPosixFilePermissions(copy.database()))
                     .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         }
-        try (Server server = Server.start(make, copy, "--enable-v2", "--force-new-cluster");
+        try (Server server =
+                        Server.start(serverProgram, copy, "--enable-v2", "--force-new-cluster");
                 Hand hand = server.hand()) {
             // The copy doesn't have the entries that name members, so the indexes differ.
             assertThat(withoutIndexes(keys(hand))).as(name).isEqualTo(withoutIndexes(keys));
@@ -92,7 +102,7 @@ class BackupExchangeTest {
         }
         DirectoryCheck.run(copy);
         // After its first start as a new cluster, the copy is an ordinary data directory.
-        try (Server server = Server.start(Make.ours("3.5"), copy, "--enable-v2");
+        try (Server server = Server.start(ServerProgram.ours("3.5"), copy, "--enable-v2");
                 Hand hand = server.hand()) {
             assertThat(withoutIndexes(keys(hand))).as(name).isEqualTo(withoutIndexes(keys));
             server.end(false);

@@ -115,7 +115,7 @@ public interface Ctl {
         public Running start(List<String> args, Map<String, String> env, String input) {
             // If the tests run in the background, programs would inherit that SIGINT is ignored.
             List<String> command = new ArrayList<>(List.of("env", "--default-signal=INT"));
-            command.add(Make.program(version, "etcdctl").toString());
+            command.add(ServerProgram.program(version, "etcdctl").toString());
             command.addAll(args);
             ProcessBuilder builder = new ProcessBuilder(command);
             builder.environment().keySet().removeIf(name -> name.startsWith("ETCDCTL_"));

@@ -19,7 +19,7 @@ class DiscoveryExchangeTest {
     @Test
     void membersFindEachOtherThroughApiV2() {
         Place service = service();
-        try (Server server = Server.start(Make.theirs("3.5.30"), service, "--enable-v2");
+        try (Server server = Server.start(ServerProgram.theirs("3.5.30"), service, "--enable-v2");
                 Hand hand = server.hand()) {
             hand.putV2("discovery/t/" + SIZE, "3");
             threeMeet("3.5.30", "--discovery=" + service.clientUrl() + "/v2/keys/discovery/t");
@@ -29,7 +29,7 @@ class DiscoveryExchangeTest {
     @Test
     void membersFindEachOtherThroughApiV3() {
         Place service = service();
-        try (Server server = Server.start(Make.theirs("3.6"), service);
+        try (Server server = Server.start(ServerProgram.theirs("3.6"), service);
                 Hand hand = server.hand()) {
             hand.put("/_etcd/registry/t/" + SIZE, Hand.utf8("3"), 0);
             threeMeet("3.6", "--discovery-token=t", "--discovery-endpoints=" + service.clientUrl());
@@ -41,11 +41,14 @@ class DiscoveryExchangeTest {
     }
 
     private void threeMeet(String version, String... how) {
-        List<Make> makes =
-                List.of(Make.theirs(version), Make.oursFor(version), Make.oursFor(version));
+        List<ServerProgram> serverPrograms =
+                List.of(
+                        ServerProgram.theirs(version),
+                        ServerProgram.oursFor(version),
+                        ServerProgram.oursFor(version));
         List<Server> members = new ArrayList<>();
         try {
-            for (Place place : Place.cluster(folder.resolve("found"), makes.size())) {
+            for (Place place : Place.cluster(folder.resolve("found"), serverPrograms.size())) {
                 Place alone =
                         new Place(
                                 place.name(),
@@ -53,7 +56,7 @@ class DiscoveryExchangeTest {
                                 place.clientPort(),
                                 place.peerPort(),
                                 "");
-                members.add(Server.launch(makes.get(members.size()), alone, how));
+                members.add(Server.launch(serverPrograms.get(members.size()), alone, how));
             }
             for (Server member : members) {
                 member.awaitServing();

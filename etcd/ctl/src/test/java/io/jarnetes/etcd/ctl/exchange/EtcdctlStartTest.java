@@ -51,7 +51,7 @@ class EtcdctlStartTest {
     @Test
     void aGetLoadsNoServerAndNoNetty() throws Exception {
         Place place = Place.cluster(folder, 1).getFirst();
-        try (Server server = Server.start(Make.ours("3.6"), place)) {
+        try (Server server = Server.start(ServerProgram.ours("3.6"), place)) {
             Process process =
                     new ProcessBuilder(
                                     Path.of(System.getProperty("java.home"), "bin", "java")
@@ -79,7 +79,7 @@ class EtcdctlStartTest {
     void largeValuesAreSentAndReceived() {
         Place place = Place.cluster(folder, 1).getFirst();
         String value = "0123456789abcdef".repeat(80_000);
-        try (Server server = Server.start(Make.ours("3.6"), place)) {
+        try (Server server = Server.start(ServerProgram.ours("3.6"), place)) {
             for (int i = 0; i < 8; i++) {
                 assertThat(call(place, value, "put", "k" + i)).isEqualTo("OK\n");
             }
@@ -93,7 +93,7 @@ class EtcdctlStartTest {
     @Test
     void anIdleConnectionStaysUsable() throws Exception {
         Place place = Place.cluster(folder, 1).getFirst();
-        try (Server server = Server.start(Make.ours("3.6"), place);
+        try (Server server = Server.start(ServerProgram.ours("3.6"), place);
                 Socket socket = new Socket("127.0.0.1", place.clientPort());
                 Connection connection =
                         new Connection(

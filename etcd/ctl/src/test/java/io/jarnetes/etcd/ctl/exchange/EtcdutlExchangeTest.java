@@ -26,8 +26,8 @@ class EtcdutlExchangeTest {
     @CsvSource({"3.5.30,true", "3.5.30,false", "3.6,true", "3.6,false"})
     void bothProgramsRestoreEachOthersSnapshots(String version, boolean fromOurs)
             throws IOException {
-        Make theirs = Make.theirs(version);
-        Make ours = Make.oursFor(version);
+        ServerProgram theirs = ServerProgram.theirs(version);
+        ServerProgram ours = ServerProgram.oursFor(version);
         Workload work = new Workload(version.hashCode() + (fromOurs ? 1 : 0));
         Path saved = folder.resolve("saved.db");
         Contents before = save(version, fromOurs ? ours : theirs, work, saved);
@@ -51,9 +51,10 @@ class EtcdutlExchangeTest {
         DirectoryCheck.run(second);
     }
 
-    private static Contents save(String version, Make make, Workload work, Path saved) {
+    private static Contents save(
+            String version, ServerProgram serverProgram, Workload work, Path saved) {
         Place place = Place.cluster(saved.resolveSibling("source"), 1).getFirst();
-        try (Server server = Server.start(make, place);
+        try (Server server = Server.start(serverProgram, place);
                 Hand hand = server.hand()) {
             work.people(hand);
             work.data(hand, STEPS);
@@ -103,8 +104,8 @@ class EtcdutlExchangeTest {
         }
     }
 
-    private static void serves(Make make, Place place, Contents before) {
-        try (Server server = Server.start(make, place);
+    private static void serves(ServerProgram serverProgram, Place place, Contents before) {
+        try (Server server = Server.start(serverProgram, place);
                 Hand hand = server.hand()) {
             before.assertRestored(Contents.read(hand));
             hand.put("after", Hand.utf8("restore"), 0);
@@ -117,13 +118,13 @@ class EtcdutlExchangeTest {
     void aBumpedRevisionCanBeMarkedCompacted(String version) {
         Workload work = new Workload(version.hashCode() + 7);
         Path saved = folder.resolve("saved.db");
-        Contents before = save(version, Make.oursFor(version), work, saved);
+        Contents before = save(version, ServerProgram.oursFor(version), work, saved);
         Place first = Place.cluster(folder.resolve("by-theirs"), 1).getFirst();
         Place second = first.in(folder.resolve("by-ours"));
         Tool.theirs(version, "etcdutl", bumped(first.restore(saved))).ok();
         Tool.ours(bumped(second.restore(saved))).ok();
-        Contents onTheirs = contents(Make.oursFor(version), first);
-        Contents onOurs = contents(Make.theirs(version), second);
+        Contents onTheirs = contents(ServerProgram.oursFor(version), first);
+        Contents onOurs = contents(ServerProgram.theirs(version), second);
         assertThat(onOurs).isEqualTo(onTheirs);
         assertThat(onOurs.revision()).isEqualTo(before.revision() + 1_000_000);
         assertThat(onOurs.compactRevision()).isEqualTo(before.revision() + 1_000_000);
@@ -137,8 +138,8 @@ class EtcdutlExchangeTest {
         return all.toArray(String[]::new);
     }
 
-    private static Contents contents(Make make, Place place) {
-        try (Server server = Server.start(make, place);
+    private static Contents contents(ServerProgram serverProgram, Place place) {
+        try (Server server = Server.start(serverProgram, place);
                 Hand hand = server.hand()) {
             Contents contents = Contents.read(hand);
             server.end(false);
@@ -149,12 +150,12 @@ class EtcdutlExchangeTest {
     @Test
     void aClusterOfThreeIsRestored() {
         Path saved = folder.resolve("saved.db");
-        Contents before = save("3.6", Make.ours("3.6"), new Workload(3), saved);
+        Contents before = save("3.6", ServerProgram.ours("3.6"), new Workload(3), saved);
         List<Place> places = Place.cluster(folder.resolve("restored"), 3);
         Tool.ours(places.get(0).restore(saved)).ok();
         Tool.theirs("3.6", "etcdutl", places.get(1).restore(saved)).ok();
         Tool.ours(places.get(2).restore(saved)).ok();
-        try (Servers servers = Servers.start(Make.theirs("3.6"), places)) {
+        try (Servers servers = Servers.start(ServerProgram.theirs("3.6"), places)) {
             for (int i = 0; i < places.size(); i++) {
                 before.assertRestored(Contents.read(servers.hand(i)));
             }
@@ -165,7 +166,7 @@ class EtcdutlExchangeTest {
     @Test
     void invalidSnapshotsAreRefusedLikeUpstream() throws IOException {
         Path saved = folder.resolve("saved.db");
-        save("3.6", Make.ours("3.6"), new Workload(4), saved);
+        save("3.6", ServerProgram.ours("3.6"), new Workload(4), saved);
         byte[] bytes = Files.readAllBytes(saved);
         Path bare = folder.resolve("bare.db");
         Files.write(bare, java.util.Arrays.copyOf(bytes, bytes.length - 32));
@@ -191,7 +192,7 @@ class EtcdutlExchangeTest {
     @ParameterizedTest
     @CsvSource({"3.5.30", "3.6"})
     void hashKvDefragAndCheck(String version) throws IOException {
-        Make theirs = Make.theirs(version);
+        ServerProgram theirs = ServerProgram.theirs(version);
         Place place = Place.cluster(folder, 1).getFirst();
         // Upstream's hashkv panics on keys with leases.
         Workload work = new Workload(version.hashCode() + 9).withoutLeases();
@@ -221,7 +222,7 @@ class EtcdutlExchangeTest {
         }
         Tool.theirs(version, "etcdutl", "defrag", "--data-dir", place.data().toString()).ok();
         Tool.ours("check", "--data-dir", place.data().toString()).ok();
-        try (Server server = Server.start(Make.oursFor(version), place);
+        try (Server server = Server.start(ServerProgram.oursFor(version), place);
                 Hand hand = server.hand()) {
             before.assertKept(Contents.read(hand), false);
             server.end(false);
@@ -231,7 +232,7 @@ class EtcdutlExchangeTest {
     @Test
     void checkFindsDamagedPages() throws IOException {
         Place place = Place.cluster(folder, 1).getFirst();
-        try (Server server = Server.start(Make.theirs("3.6"), place);
+        try (Server server = Server.start(ServerProgram.theirs("3.6"), place);
                 Hand hand = server.hand()) {
             new Workload(5).data(hand, STEPS);
             server.end(false);
@@ -257,11 +258,11 @@ class EtcdutlExchangeTest {
     @Test
     void storageVersionsAreMigratedLikeUpstream() throws IOException {
         Place place = Place.cluster(folder, 1).getFirst();
-        Make make = Make.ours("3.6");
-        try (Server server = Server.start(make, place);
+        ServerProgram serverProgram = ServerProgram.ours("3.6");
+        try (Server server = Server.start(serverProgram, place);
                 Hand hand = server.hand()) {
             new Workload(6).data(hand, STEPS);
-            server.until("the cluster's version", () -> hand.clusterVersion(make));
+            server.until("the cluster's version", () -> hand.clusterVersion(serverProgram));
             server.end(false);
         }
         Place copy = place.in(folder.resolve("copy"));
@@ -296,11 +297,11 @@ class EtcdutlExchangeTest {
     @ParameterizedTest
     @CsvSource({"3.5.30", "3.6"})
     void aSnapshotSavedUnderLoadContainsAcknowledgedWrites(String version) {
-        Make make = Make.oursFor(version);
+        ServerProgram serverProgram = ServerProgram.oursFor(version);
         Place place = Place.cluster(folder, 1).getFirst();
         Path saved = folder.resolve("saved.db");
         Load load;
-        try (Server server = Server.start(make, place);
+        try (Server server = Server.start(serverProgram, place);
                 Hand hand = server.hand()) {
             new Workload(8).bulk(hand, 24);
             load = Load.start(hand);
@@ -321,7 +322,7 @@ class EtcdutlExchangeTest {
             Tool.ours("check", saved.toString()).ok();
             Place restored = Place.cluster(folder.resolve("restored"), 1).getFirst();
             Tool.ours(restored.restore(saved)).ok();
-            try (Server again = Server.start(make, restored);
+            try (Server again = Server.start(serverProgram, restored);
                     Hand reader = again.hand()) {
                 assertThat(load.found(reader)).containsAll(before);
                 again.end(false);
@@ -332,7 +333,7 @@ class EtcdutlExchangeTest {
     @Test
     void defragWaitsForTheLock() throws Exception {
         Place place = Place.cluster(folder, 1).getFirst();
-        try (Server server = Server.start(Make.theirs("3.6"), place)) {
+        try (Server server = Server.start(ServerProgram.theirs("3.6"), place)) {
             Waiting waiting = Waiting.start("defrag", "--data-dir", place.data().toString());
             server.until(
                     "its message about the lock",

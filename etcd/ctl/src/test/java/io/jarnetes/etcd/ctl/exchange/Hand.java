@@ -107,17 +107,17 @@ public final class Hand implements AutoCloseable {
     }
 
     /** Whether the cluster's version already matches that of its members. */
-    boolean clusterVersion(Make make) {
-        String minor = make.version().substring(0, 3);
+    boolean clusterVersion(ServerProgram serverProgram) {
+        String minor = serverProgram.version().substring(0, 3);
         return http(HttpRequest.newBuilder(URI.create(url + "/version")))
                 .contains("\"etcdcluster\":\"" + minor + ".0\"");
     }
 
     /** Whether the member has already stored the version of its files. */
-    public boolean storageVersion(Make make) {
+    public boolean storageVersion(ServerProgram serverProgram) {
         return http(HttpRequest.newBuilder(URI.create(url + "/v3/maintenance/status"))
                         .POST(HttpRequest.BodyPublishers.ofString("{}")))
-                .contains("\"storageVersion\":\"" + make.version() + ".0\"");
+                .contains("\"storageVersion\":\"" + serverProgram.version() + ".0\"");
     }
 
     /** Writes a key of the API v2. */

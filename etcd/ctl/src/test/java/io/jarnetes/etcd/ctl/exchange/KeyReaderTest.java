@@ -28,8 +28,9 @@ class KeyReaderTest {
     @ValueSource(strings = {"ours", "3.4.23", "3.5.16", "3.6"})
     void readsTheHistoryBeforeAndAfterACompaction(String version) {
         Place place = Place.cluster(folder, 1).getFirst();
-        Make make = version.equals("ours") ? Make.ours("3.6") : Make.theirs(version);
-        try (Server server = Server.start(make, place);
+        ServerProgram serverProgram =
+                version.equals("ours") ? ServerProgram.ours("3.6") : ServerProgram.theirs(version);
+        try (Server server = Server.start(serverProgram, place);
                 KeyReader reader = reader(place)) {
             for (String line :
                     List.of("put a 1", "put b 1", "put a 2", "del a", "put a 3", "del b")) {

@@ -17,41 +17,41 @@ import java.util.function.BooleanSupplier;
 public final class Server implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 120;
 
-    private final Make make;
+    private final ServerProgram serverProgram;
     private final Place place;
     private final Running running;
 
-    private Server(Make make, Place place, Running running) {
-        this.make = make;
+    private Server(ServerProgram serverProgram, Place place, Running running) {
+        this.serverProgram = serverProgram;
         this.place = place;
         this.running = running;
     }
 
     /** Starts one without waiting for it. */
-    static Server launch(Make make, Place place, String... more) {
-        List<String> words = new ArrayList<>(make.command());
+    static Server launch(ServerProgram serverProgram, Place place, String... more) {
+        List<String> words = new ArrayList<>(serverProgram.command());
         words.addAll(place.flags());
         words.addAll(List.of(more));
         try {
             Files.createDirectories(Objects.requireNonNull(place.data().getParent()));
             Files.writeString(
                     place.log(),
-                    "-- " + make + "\n",
+                    "-- " + serverProgram + "\n",
                     StandardOpenOption.CREATE,
                     StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         Running running =
-                make.here()
+                serverProgram.here()
                         ? Running.here(words, place.log())
                         : Running.process(words, place.log());
-        return new Server(make, place, running);
+        return new Server(serverProgram, place, running);
     }
 
     /** Starts one and waits until it serves reads that a quorum confirmed. */
-    public static Server start(Make make, Place place, String... more) {
-        Server server = launch(make, place, more);
+    public static Server start(ServerProgram serverProgram, Place place, String... more) {
+        Server server = launch(serverProgram, place, more);
         server.awaitServing();
         return server;
     }
@@ -70,7 +70,7 @@ public final class Server implements AutoCloseable {
                 String state = alive() ? "runs" : "ended with " + exitStatus();
                 close();
                 throw new AssertionError(
-                        make
+                        serverProgram
                                 + " "
                                 + state
                                 + " while the test waited for "
@@ -98,7 +98,7 @@ public final class Server implements AutoCloseable {
     String log() {
         try {
             String all = new String(Files.readAllBytes(place.log()), UTF_8);
-            return all.substring(all.lastIndexOf("-- " + make));
+            return all.substring(all.lastIndexOf("-- " + serverProgram));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -118,8 +118,8 @@ public final class Server implements AutoCloseable {
     public void end(boolean kill) {
         if (!kill) {
             running.stop();
-        } else if (make.here()) {
-            throw new IllegalArgumentException("only a process can be killed: " + make);
+        } else if (serverProgram.here()) {
+            throw new IllegalArgumentException("only a process can be killed: " + serverProgram);
         } else {
             running.kill();
         }
@@ -130,7 +130,8 @@ public final class Server implements AutoCloseable {
         try {
             if (!running.await(PATIENCE_SECONDS)) {
                 running.kill();
-                throw new AssertionError(make + " took too long " + what + ":\n" + lastLog());
+                throw new AssertionError(
+                        serverProgram + " took too long " + what + ":\n" + lastLog());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -34,7 +34,12 @@ class ServerExchangeTest {
      *
      * @param back the last program; 3.4 can't use a directory that 3.5 has upgraded
      */
-    record Way(Make first, Make second, Make back, boolean kill, boolean snapshots) {
+    record Way(
+            ServerProgram first,
+            ServerProgram second,
+            ServerProgram back,
+            boolean kill,
+            boolean snapshots) {
         @Override
         public String toString() {
             return first
@@ -64,10 +69,10 @@ class ServerExchangeTest {
                         // Without snapshots, the log is read in the same way as at 3.6.
                         continue;
                     }
-                    Make theirs = Make.theirs(version);
-                    Make ours = Make.oursFor(version);
+                    ServerProgram theirs = ServerProgram.theirs(version);
+                    ServerProgram ours = ServerProgram.oursFor(version);
                     boolean old = version.equals("3.4.23");
-                    Make back = old ? Make.theirs("3.5.30") : theirs;
+                    ServerProgram back = old ? ServerProgram.theirs("3.5.30") : theirs;
                     ways.add(new Way(theirs, ours, back, kill, snapshots));
                     if (!old) {
                         ways.add(new Way(ours, theirs, ours, kill, snapshots));
@@ -171,8 +176,8 @@ class ServerExchangeTest {
     @ParameterizedTest
     @MethodSource("clusters")
     void aClusterOfThreeIsExchangedAndBack(String version, boolean oursFirst, boolean kill) {
-        Make theirs = Make.theirs(version);
-        Make ours = Make.oursFor(version);
+        ServerProgram theirs = ServerProgram.theirs(version);
+        ServerProgram ours = ServerProgram.oursFor(version);
         List<Place> places = Place.cluster(folder, 3);
         Workload work = new Workload(places.getFirst().name().hashCode() + version.hashCode());
         Contents before;
@@ -221,8 +226,8 @@ class ServerExchangeTest {
     @ParameterizedTest
     @MethodSource("longLogs")
     void aLogOfManySegmentsIsContinued(String version, boolean oursFirst) {
-        Make theirs = Make.theirs(version);
-        Make ours = Make.oursFor(version);
+        ServerProgram theirs = ServerProgram.theirs(version);
+        ServerProgram ours = ServerProgram.oursFor(version);
         Place place = Place.cluster(folder, 1).getFirst();
         Workload work = new Workload(version.hashCode());
         Contents before;
@@ -242,8 +247,9 @@ class ServerExchangeTest {
         }
         check(place, true);
         assertThat(DirectoryCheck.segments(place).getLast()).startsWith("0000000000000001-");
-        for (Make make : List.of(oursFirst ? theirs : ours, oursFirst ? ours : theirs)) {
-            try (Server server = Server.start(make, place, "--snapshot-count=10");
+        for (ServerProgram serverProgram :
+                List.of(oursFirst ? theirs : ours, oursFirst ? ours : theirs)) {
+            try (Server server = Server.start(serverProgram, place, "--snapshot-count=10");
                     Hand hand = server.hand()) {
                 before.assertKept(Contents.read(hand), false);
                 work.data(hand, STEPS);
@@ -259,22 +265,22 @@ class ServerExchangeTest {
     void anOldDirectoryIsUpgradedTo37(String version) {
         Place place = Place.cluster(folder, 1).getFirst();
         Workload work = new Workload(version.hashCode());
-        List<Make> steps =
+        List<ServerProgram> steps =
                 version.equals("3.4.23")
                         ? List.of(
-                                Make.theirs(version),
-                                Make.ours("3.5"),
-                                Make.ours("3.6"),
-                                Make.theirs("3.6"),
-                                Make.ours("3.7"))
+                                ServerProgram.theirs(version),
+                                ServerProgram.ours("3.5"),
+                                ServerProgram.ours("3.6"),
+                                ServerProgram.theirs("3.6"),
+                                ServerProgram.ours("3.7"))
                         : List.of(
-                                Make.theirs(version),
-                                Make.ours("3.6"),
-                                Make.theirs("3.7"),
-                                Make.ours("3.7"));
+                                ServerProgram.theirs(version),
+                                ServerProgram.ours("3.6"),
+                                ServerProgram.theirs("3.7"),
+                                ServerProgram.ours("3.7"));
         Contents before = null;
-        for (Make make : steps) {
-            try (Server server = Server.start(make.killable(true), place, FEW);
+        for (ServerProgram serverProgram : steps) {
+            try (Server server = Server.start(serverProgram.killable(true), place, FEW);
                     Hand hand = server.hand()) {
                 if (before != null) {
                     before.assertKept(Contents.read(hand), false);
@@ -283,7 +289,7 @@ class ServerExchangeTest {
                 work.data(hand, STEPS);
                 // The next version starts only on a directory that this version has completely
                 // upgraded.
-                server.until("the cluster's version", () -> hand.clusterVersion(make));
+                server.until("the cluster's version", () -> hand.clusterVersion(serverProgram));
                 before = Contents.read(hand);
                 server.end(true);
             }
@@ -294,8 +300,8 @@ class ServerExchangeTest {
     @ParameterizedTest
     @CsvSource({"3.5.16", "3.5.30", "3.6"})
     void neitherServerOpensALockedDirectory(String version) {
-        Make theirs = Make.theirs(version);
-        Make ours = Make.oursFor(version);
+        ServerProgram theirs = ServerProgram.theirs(version);
+        ServerProgram ours = ServerProgram.oursFor(version);
         Place place = Place.cluster(folder, 1).getFirst();
         List<Integer> ports = TestPorts.take(2);
         Place same =
@@ -342,13 +348,14 @@ class ServerExchangeTest {
     void olderServersRefuseNewerData(
             boolean oursFirst, String first, boolean oursSecond, String second) {
         Place place = Place.cluster(folder, 1).getFirst();
-        Make newer = oursFirst ? Make.ours(first) : Make.theirs(first);
+        ServerProgram newer = oursFirst ? ServerProgram.ours(first) : ServerProgram.theirs(first);
         try (Server server = Server.start(newer, place);
                 Hand hand = server.hand()) {
             server.until("the cluster's version", () -> hand.clusterVersion(newer));
             server.end(false);
         }
-        Make older = oursSecond ? Make.ours(second) : Make.theirs(second);
+        ServerProgram older =
+                oursSecond ? ServerProgram.ours(second) : ServerProgram.theirs(second);
         try (Server server = Server.launch(older, place)) {
             server.awaitEnd();
             assertThat(server.exitStatus()).isNotZero();
@@ -365,7 +372,7 @@ class ServerExchangeTest {
     @CsvSource({"3.4.23,false", "3.4.23,true", "3.5.30,false", "3.5.30,true"})
     void keysOfApiV2AreNotLost(String version, boolean snapshots) {
         Place place = Place.cluster(folder, 1).getFirst();
-        Make theirs = Make.theirs(version);
+        ServerProgram theirs = ServerProgram.theirs(version);
         String[] flags = snapshots ? new String[] {"--snapshot-count=25", V2} : new String[] {V2};
         Workload work = new Workload(version.hashCode());
         try (Server server = Server.start(theirs, place, flags);
@@ -374,7 +381,7 @@ class ServerExchangeTest {
             work.data(hand, STEPS);
             server.end(true);
         }
-        try (Server server = Server.launch(Make.ours("3.6"), place)) {
+        try (Server server = Server.launch(ServerProgram.ours("3.6"), place)) {
             server.awaitEnd();
             assertThat(server.exitStatus()).isEqualTo(1);
             assertThat(server.log())
@@ -383,13 +390,13 @@ class ServerExchangeTest {
                                     ? "detected disallowed custom content in v2store"
                                     : "detected disallowed v2 WAL");
         }
-        try (Server server = Server.start(Make.ours("3.5"), place, flags);
+        try (Server server = Server.start(ServerProgram.ours("3.5"), place, flags);
                 Hand hand = server.hand()) {
             assertThat(hand.getV2("a")).contains("kept");
             work.data(hand, STEPS);
             server.end(false);
         }
-        try (Server server = Server.start(Make.theirs("3.5.30"), place, flags);
+        try (Server server = Server.start(ServerProgram.theirs("3.5.30"), place, flags);
                 Hand hand = server.hand()) {
             assertThat(hand.getV2("a")).contains("kept");
             server.end(false);

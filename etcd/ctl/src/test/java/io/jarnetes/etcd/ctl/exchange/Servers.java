@@ -8,11 +8,11 @@ public final class Servers implements AutoCloseable {
     private final List<Server> servers = new ArrayList<>();
     private final List<Hand> hands = new ArrayList<>();
 
-    public static Servers start(Make make, List<Place> places, String... more) {
+    public static Servers start(ServerProgram serverProgram, List<Place> places, String... more) {
         Servers all = new Servers();
         try {
             for (Place place : places) {
-                Server server = Server.launch(make, place, more);
+                Server server = Server.launch(serverProgram, place, more);
                 all.servers.add(server);
                 all.hands.add(server.hand());
             }

@@ -42,7 +42,7 @@ record Tool(int status, String out, String err) {
     /** Runs one of upstream's tools. */
     static Tool theirs(String version, String name, String... args) {
         List<String> command = new ArrayList<>();
-        command.add(Make.program(version, name).toString());
+        command.add(ServerProgram.program(version, name).toString());
         command.addAll(List.of(args));
         try {
             Path err = Files.createTempFile("tool", ".err");

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.ctl.exchange.Ctl;
 import io.jarnetes.etcd.ctl.exchange.Hand;
-import io.jarnetes.etcd.ctl.exchange.Make;
 import io.jarnetes.etcd.ctl.exchange.Place;
 import io.jarnetes.etcd.ctl.exchange.Server;
+import io.jarnetes.etcd.ctl.exchange.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,7 +69,7 @@ class EtcdctlExchangeTest {
     private String said(Ctl ctl, String version, List<String> commands, String where) {
         Path own = folder.resolve(where);
         Place place = Place.cluster(own, 1).getFirst();
-        Make theirs = Make.theirs(version);
+        ServerProgram theirs = ServerProgram.theirs(version);
         try (Server server = Server.start(theirs, place);
                 Hand hand = server.hand()) {
             if (version.equals("3.6")) {

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.etcd.ctl.exchange.Ctl;
-import io.jarnetes.etcd.ctl.exchange.Make;
 import io.jarnetes.etcd.ctl.exchange.Place;
 import io.jarnetes.etcd.ctl.exchange.Server;
+import io.jarnetes.etcd.ctl.exchange.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +48,7 @@ class EtcdctlTranscriptTest {
         Path recorded = COMMANDS.resolve(version).resolve(name + ".txt");
         List<String> commands = Play.commands(COMMANDS.resolve(name + ".txt"), version);
         Place place = Place.cluster(folder, 1).getFirst();
-        try (Server server = Server.start(Make.ours(version), place)) {
+        try (Server server = Server.start(ServerProgram.ours(version), place)) {
             Ctl ctl = REWRITE ? new Ctl.Theirs(peer(version)) : new Ctl.Ours(version);
             String said = play(ctl, place, folder).all(commands);
             if (REWRITE) {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.ctl.exchange.Ctl;
-import io.jarnetes.etcd.ctl.exchange.Make;
 import io.jarnetes.etcd.ctl.exchange.Place;
 import io.jarnetes.etcd.ctl.exchange.Running;
 import io.jarnetes.etcd.ctl.exchange.Server;
+import io.jarnetes.etcd.ctl.exchange.ServerProgram;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -56,18 +56,19 @@ class EtcdctlV2ExchangeTest {
         List<String> commands =
                 Play.commands(
                         EtcdctlTranscriptTest.COMMANDS.resolve("v2/" + theme + ".txt"), version);
-        Make upstream = Make.theirs(version);
+        ServerProgram upstream = ServerProgram.theirs(version);
         Ctl debian = new Ctl.Theirs(version);
         String theirs = said(debian, upstream, commands, "theirs");
         assertThat(said(new Ctl.Ours("3.5"), upstream, commands, "ours")).isEqualTo(theirs);
-        assertThat(said(debian, Make.ours("3.5"), commands, "at-ours")).isEqualTo(theirs);
+        assertThat(said(debian, ServerProgram.ours("3.5"), commands, "at-ours")).isEqualTo(theirs);
     }
 
-    private String said(Ctl ctl, Make make, List<String> commands, String where) {
+    private String said(Ctl ctl, ServerProgram serverProgram, List<String> commands, String where) {
         Path own = folder.resolve(where);
         Place place = Place.cluster(own, 1).getFirst();
         try (Server server =
-                Server.start(make, place, "--enable-v2", "--strict-reconfig-check=false")) {
+                Server.start(
+                        serverProgram, place, "--enable-v2", "--strict-reconfig-check=false")) {
             String said = EtcdctlTranscriptTest.play(new Speaking2(ctl), place, own).all(commands);
             server.end(false);
             // 3.4 has no separate exit status for bad arguments, and links to an older address of

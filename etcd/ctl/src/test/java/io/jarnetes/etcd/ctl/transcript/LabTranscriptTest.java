@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.etcd.ctl.exchange.Ctl;
-import io.jarnetes.etcd.ctl.exchange.Make;
 import io.jarnetes.etcd.ctl.exchange.Place;
+import io.jarnetes.etcd.ctl.exchange.ServerProgram;
 import io.jarnetes.etcd.ctl.exchange.Servers;
 import io.jarnetes.etcd.storage.membership.Member;
 import java.io.IOException;
@@ -39,11 +39,13 @@ class LabTranscriptTest {
         Path recorded = LABS.resolve("said").resolve(lab + ".txt");
         List<String> commands = Play.commands(LABS.resolve(lab + ".txt"), "3.5");
         List<Place> places = Place.cluster(folder, members);
-        Make make = REWRITE ? Make.theirs(UPSTREAM) : Make.ours("3.5");
+        ServerProgram serverProgram =
+                REWRITE ? ServerProgram.theirs(UPSTREAM) : ServerProgram.ours("3.5");
         Ctl ctl = REWRITE ? new Ctl.Theirs(UPSTREAM) : new Ctl.Ours("3.5");
         // A member may be added as soon as the others have started.
         try (Servers servers =
-                Servers.start(make, places, "--enable-v2", "--strict-reconfig-check=false")) {
+                Servers.start(
+                        serverProgram, places, "--enable-v2", "--strict-reconfig-check=false")) {
             String said = plain(play(ctl, places).all(commands));
             if (REWRITE) {
                 Files.writeString(recorded, said);

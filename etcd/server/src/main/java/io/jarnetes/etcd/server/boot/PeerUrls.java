@@ -25,14 +25,14 @@ final class PeerUrls {
         return same(left, right, PATIENCE);
     }
 
-    static boolean same(Collection<String> left, Collection<String> right, Duration patience) {
+    static boolean same(Collection<String> left, Collection<String> right, Duration timeout) {
         if (new TreeSet<>(left).equals(new TreeSet<>(right))) {
             return true;
         }
         if (left.size() != right.size()) {
             return false;
         }
-        long deadline = System.nanoTime() + patience.toNanos();
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             TreeSet<String> one = resolved(left);
             TreeSet<String> other = resolved(right);

@@ -5,7 +5,7 @@ import io.jarnetes.base.flags.Flags;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.config.EtcdConfig;
-import io.jarnetes.etcd.server.config.InitialCluster;
+import io.jarnetes.etcd.server.config.InitialClusterFlag;
 import io.jarnetes.etcd.server.discovery.Registry.Registered;
 import io.jarnetes.etcd.server.discovery.TokenDiscovery.Login;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
@@ -214,7 +214,7 @@ public final class DiscoveryFlags {
             }
         }
         log.info("discovery joined cluster successfully", "cluster", all);
-        return config.withInitialCluster(InitialCluster.parse(all), clusterToken());
+        return config.withInitialCluster(InitialClusterFlag.parse(all), clusterToken());
     }
 
     private static Registered self(EtcdConfig config) {

@@ -9,7 +9,7 @@ import io.grpc.Status;
 import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
 import io.jarnetes.etcd.rpc.Messages;
 import io.jarnetes.etcd.server.exchange.Exchange;
-import io.jarnetes.etcd.server.exchange.HttpAsk;
+import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.exchange.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -45,17 +45,17 @@ public final class Gateway {
     }
 
     /** Begins to read a request. */
-    public Exchange open(HttpAsk ask) {
-        return new GatewayExchange(this, request(ask));
+    public Exchange open(HttpRequestHead head) {
+        return new GatewayExchange(this, request(head));
     }
 
-    private GatewayRequest request(HttpAsk ask) {
-        String path = ask.path().replaceFirst("^/v3beta/", PREFIX);
+    private GatewayRequest request(HttpRequestHead head) {
+        String path = head.path().replaceFirst("^/v3beta/", PREFIX);
         Method method = methods().get(path);
         return new GatewayRequest(
-                ask.method(),
+                head.method(),
                 path,
-                ask.headers(),
+                head.headers(),
                 new RequestBody(method == null ? null : method.input(), maxMessageBytes));
     }
 
@@ -69,8 +69,8 @@ public final class Gateway {
      *
      * @return null if there is no such method; {@code reply} has then sent the error
      */
-    public @Nullable GatewaySocket socket(HttpAsk ask, Reply reply) {
-        GatewayRequest request = request(ask);
+    public @Nullable GatewaySocket socket(HttpRequestHead head, Reply reply) {
+        GatewayRequest request = request(head);
         Method method = methods().get(request.path());
         if (method == null) {
             fail(reply, Status.NOT_FOUND.withDescription("Not Found"));

@@ -2,7 +2,7 @@ package io.jarnetes.etcd.server.http;
 
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.server.config.MemberOptions.HttpAccess;
-import io.jarnetes.etcd.server.exchange.HttpAsk;
+import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +27,8 @@ final class AccessControl {
     }
 
     /** The headers that allow a browser to show the response to a page of this origin. */
-    Map<String, String> headers(HttpAsk ask) {
-        String origin = allows(rules.origins(), "*") ? "*" : ask.header("origin");
+    Map<String, String> headers(HttpRequestHead request) {
+        String origin = allows(rules.origins(), "*") ? "*" : request.header("origin");
         return allows(rules.origins(), origin)
                 ? Map.of(
                         "Access-Control-Allow-Origin",
@@ -45,9 +45,9 @@ final class AccessControl {
      * could otherwise let its own name resolve to this member (DNS rebinding). With TLS, the
      * certificate prevents that. Returns null if the request is allowed.
      */
-    @Nullable HttpAnswer refusal(HttpAsk ask) {
-        String host = name(ask.header("host"));
-        if (ask.session() != null || allows(rules.hosts(), host)) {
+    @Nullable HttpAnswer refusal(HttpRequestHead request) {
+        String host = name(request.header("host"));
+        if (request.session() != null || allows(rules.hosts(), host)) {
             return null;
         }
         log.warn("rejecting HTTP request to prevent DNS rebinding attacks", "host", host);

@@ -1,6 +1,6 @@
 package io.jarnetes.etcd.server.http;
 
-import io.jarnetes.etcd.server.exchange.HttpAsk;
+import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.exchange.Reply;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
@@ -26,7 +26,7 @@ final class ChannelReply implements Reply {
     private static final int MAX_UNWRITTEN_BYTES = 256 << 10;
 
     private final ChannelHandlerContext ctx;
-    private final HttpAsk ask;
+    private final HttpRequestHead request;
     private final Map<String, String> headers;
     private final HttpChannel channel;
     private final AtomicInteger unwritten = new AtomicInteger();
@@ -36,11 +36,11 @@ final class ChannelReply implements Reply {
      */
     ChannelReply(
             ChannelHandlerContext ctx,
-            HttpAsk ask,
+            HttpRequestHead request,
             Map<String, String> headers,
             HttpChannel channel) {
         this.ctx = ctx;
-        this.ask = ask;
+        this.request = request;
         this.headers = headers;
         this.channel = channel;
     }
@@ -53,7 +53,7 @@ final class ChannelReply implements Reply {
     @Override
     public void whole(int status, Map<String, String> more, byte[] json) {
         HttpAnswer answer = new HttpAnswer(status, "", json, more).with(headers);
-        loop().execute(() -> channel.write(ctx, answer, ask));
+        loop().execute(() -> channel.write(ctx, answer, request));
     }
 
     @Override

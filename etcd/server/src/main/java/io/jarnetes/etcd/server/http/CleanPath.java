@@ -1,6 +1,6 @@
 package io.jarnetes.etcd.server.http;
 
-import io.jarnetes.etcd.server.exchange.HttpAsk;
+import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -33,10 +33,10 @@ final class CleanPath {
      * @param temporary true for 3.6. Upstream's 3.5 was built with a Go version that redirects
      *     permanently
      */
-    static HttpAnswer redirect(HttpAsk ask, String clean, boolean temporary) {
+    static HttpAnswer redirect(HttpRequestHead request, String clean, boolean temporary) {
         int status = temporary ? TEMPORARY_REDIRECT : MOVED_PERMANENTLY;
-        String to = ask.rawQuery().isEmpty() ? clean : clean + "?" + ask.rawQuery();
-        boolean read = ask.method().equals("GET") || ask.method().equals("HEAD");
+        String to = request.rawQuery().isEmpty() ? clean : clean + "?" + request.rawQuery();
+        boolean read = request.method().equals("GET") || request.method().equals("HEAD");
         String why = temporary ? "Temporary Redirect" : "Moved Permanently";
         String link = to.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&#34;");
         String body = read ? "<a href=\"" + link + "\">" + why + "</a>.\n\n" : "";

@@ -3,7 +3,7 @@ package io.jarnetes.etcd.server.http;
 import io.jarnetes.base.metrics.Metrics.Counter;
 import io.jarnetes.base.metrics.Metrics.Family;
 import io.jarnetes.base.metrics.Metrics.Gauge;
-import io.jarnetes.etcd.server.exchange.HttpAsk;
+import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.storage.alarm.AlarmStore.Alarm;
 import io.jarnetes.etcd.storage.alarm.AlarmStore.AlarmType;
@@ -105,12 +105,12 @@ final class HealthChecks {
 
     // /health
 
-    CompletableFuture<HttpAnswer> health(HttpAsk ask) {
-        if (!ask.method().equals("GET")) {
+    CompletableFuture<HttpAnswer> health(HttpRequestHead request) {
+        if (!request.method().equals("GET")) {
             return CompletableFuture.completedFuture(notAllowed());
         }
-        boolean serializable = ask.first("serializable").equals("true");
-        String reason = alarm(ask.all("exclude"));
+        boolean serializable = request.first("serializable").equals("true");
+        String reason = alarm(request.all("exclude"));
         if (reason == null && !serializable && !member.hasLeader()) {
             reason = "RAFT NO LEADER";
         }
@@ -152,8 +152,8 @@ final class HealthChecks {
 
     // /livez and /readyz
 
-    CompletableFuture<HttpAnswer> check(HttpAsk ask) {
-        String[] parts = ask.path().substring(1).split("/", 2);
+    CompletableFuture<HttpAnswer> check(HttpRequestHead request) {
+        String[] parts = request.path().substring(1).split("/", 2);
         var known = checks.getOrDefault(parts[0], Map.of());
         List<String> names = new ArrayList<>(known.keySet());
         if (parts.length == 2) {
@@ -162,12 +162,12 @@ final class HealthChecks {
             }
             names = List.of(parts[1]);
         } else {
-            names.removeAll(ask.all("exclude"));
+            names.removeAll(request.all("exclude"));
         }
-        if (!ask.method().equals("GET")) {
+        if (!request.method().equals("GET")) {
             return CompletableFuture.completedFuture(notAllowed());
         }
-        return run(parts[0], names, 0, new StringBuilder(), false, ask.has("verbose"));
+        return run(parts[0], names, 0, new StringBuilder(), false, request.has("verbose"));
     }
 
     private CompletableFuture<HttpAnswer> run(

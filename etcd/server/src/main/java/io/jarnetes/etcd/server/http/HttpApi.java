@@ -2,11 +2,11 @@ package io.jarnetes.etcd.server.http;
 
 import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
-import io.jarnetes.etcd.server.duties.MemberStatus;
 import io.jarnetes.etcd.server.exchange.Exchange;
-import io.jarnetes.etcd.server.exchange.HttpAsk;
+import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.gateway.Gateway;
 import io.jarnetes.etcd.server.member.EtcdMember;
+import io.jarnetes.etcd.server.tasks.MemberStatus;
 import io.jarnetes.etcd.server.v2http.V2Api;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -70,26 +70,26 @@ public final class HttpApi implements HttpSite {
     }
 
     @Override
-    public Map<String, String> headers(HttpAsk ask) {
-        return access == null ? Map.of() : access.headers(ask);
+    public Map<String, String> headers(HttpRequestHead request) {
+        return access == null ? Map.of() : access.headers(request);
     }
 
     @Override
-    public @Nullable HttpAnswer refusal(HttpAsk ask) {
-        HttpAnswer refusal = access == null ? null : access.refusal(ask);
+    public @Nullable HttpAnswer refusal(HttpRequestHead request) {
+        HttpAnswer refusal = access == null ? null : access.refusal(request);
         if (refusal != null) {
             return refusal;
         }
-        if (access != null && ask.method().equals("OPTIONS")) {
+        if (access != null && request.method().equals("OPTIONS")) {
             // This is a browser's preflight request; the answer is in the headers for --cors.
             return HttpAnswer.empty();
         }
         boolean named =
-                isCall(ask)
-                        && ask.session() != null
+                isCall(request)
+                        && request.session() != null
                         && member.config().clientTls().clientCertAuth()
                         && member.stores().auth().isAuthEnabled()
-                        && !commonName.apply(ask.session()).isEmpty();
+                        && !commonName.apply(request.session()).isEmpty();
         return named
                 ? HttpAnswer.text(
                         400,
@@ -98,48 +98,50 @@ public final class HttpApi implements HttpSite {
                 : null;
     }
 
-    private boolean isCall(HttpAsk ask) {
-        String path = ask.path();
+    private boolean isCall(HttpRequestHead request) {
+        String path = request.path();
         return gateway != null
                 && (path.startsWith(GATEWAY) || path.startsWith("/v3beta/"))
                 && CleanPath.of(path).equals(path);
     }
 
     @Override
-    public @Nullable Gateway socket(HttpAsk ask) {
-        return isCall(ask) && SocketChannel.isWanted(ask) ? gateway : null;
+    public @Nullable Gateway socket(HttpRequestHead request) {
+        return isCall(request) && SocketChannel.isWanted(request) ? gateway : null;
     }
 
     @Override
-    public @Nullable Exchange open(HttpAsk ask) {
+    public @Nullable Exchange open(HttpRequestHead request) {
         Gateway api = gateway;
-        if (api != null && isCall(ask)) {
-            return api.open(ask);
+        if (api != null && isCall(request)) {
+            return api.open(request);
         }
-        return v2 != null && V2Api.serves(ask.path()) && CleanPath.of(ask.path()).equals(ask.path())
-                ? v2.open(ask)
+        return v2 != null
+                        && V2Api.serves(request.path())
+                        && CleanPath.of(request.path()).equals(request.path())
+                ? v2.open(request)
                 : null;
     }
 
     @Override
-    public CompletableFuture<HttpAnswer> handle(HttpAsk ask) {
-        String path = ask.path();
+    public CompletableFuture<HttpAnswer> handle(HttpRequestHead request) {
+        String path = request.path();
         String clean = CleanPath.of(path);
         if (gateway != null && (clean + "/").equals(GATEWAY)) {
             clean = GATEWAY;
         }
         if (!clean.equals(path)) {
-            return done(CleanPath.redirect(ask, clean, at36()));
+            return done(CleanPath.redirect(request, clean, at36()));
         }
         if (access == null && !path.matches("/metrics|/health|/(livez|readyz)(/.*)?")) {
             return done(notFound());
         }
         return switch (path) {
-            case "/health" -> health.health(ask);
-            case "/version" -> getOnly(ask, HttpAnswer.json(200, version()));
+            case "/health" -> health.health(request);
+            case "/version" -> getOnly(request, HttpAnswer.json(200, version()));
             case "/metrics" ->
                     done(HttpAnswer.of(200, Metrics.CONTENT_TYPE, member.metrics().text()));
-            case "/debug/vars" -> getOnly(ask, DebugVars.answer(member));
+            case "/debug/vars" -> getOnly(request, DebugVars.answer(member));
             default -> {
                 boolean check =
                         path.equals("/livez")
@@ -147,7 +149,7 @@ public final class HttpApi implements HttpSite {
                                 || path.startsWith("/livez/")
                                 || path.startsWith("/readyz/");
                 if (at36() && check) {
-                    yield health.check(ask);
+                    yield health.check(request);
                 }
                 yield done(notFound());
             }
@@ -158,9 +160,10 @@ public final class HttpApi implements HttpSite {
         return CompletableFuture.completedFuture(answer);
     }
 
-    private static CompletableFuture<HttpAnswer> getOnly(HttpAsk ask, HttpAnswer answer) {
+    private static CompletableFuture<HttpAnswer> getOnly(
+            HttpRequestHead request, HttpAnswer answer) {
         return done(
-                ask.method().equals("GET")
+                request.method().equals("GET")
                         ? answer
                         : new HttpAnswer(
                                 405,

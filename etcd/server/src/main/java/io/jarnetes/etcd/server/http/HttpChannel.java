@@ -1,7 +1,7 @@
 package io.jarnetes.etcd.server.http;
 
 import io.jarnetes.etcd.server.exchange.Exchange;
-import io.jarnetes.etcd.server.exchange.HttpAsk;
+import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.gateway.Gateway;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
@@ -44,7 +44,7 @@ public final class HttpChannel extends SimpleChannelInboundHandler<HttpObject> {
     private boolean answering;
     private @Nullable Exchange exchange;
 
-    private record Request(HttpAsk ask, @Nullable Exchange exchange) {}
+    private record Request(HttpRequestHead parsed, @Nullable Exchange exchange) {}
 
     private HttpChannel(HttpSite api) {
         this.api = api;
@@ -66,8 +66,8 @@ public final class HttpChannel extends SimpleChannelInboundHandler<HttpObject> {
             return;
         }
         if (part instanceof HttpRequest head) {
-            HttpAsk ask = HttpAsk.of(head, ctx.pipeline());
-            arriving = new Request(ask, api.open(ask));
+            HttpRequestHead parsed = HttpRequestHead.of(head, ctx.pipeline());
+            arriving = new Request(parsed, api.open(parsed));
         }
         Request request = arriving;
         if (part instanceof HttpContent content && request != null) {
@@ -105,24 +105,24 @@ public final class HttpChannel extends SimpleChannelInboundHandler<HttpObject> {
 
     private void answer(ChannelHandlerContext ctx, Request request) {
         answering = true;
-        HttpAsk ask = request.ask();
-        Map<String, String> headers = api.headers(ask);
-        HttpAnswer refusal = api.refusal(ask);
-        Gateway sockets = refusal == null ? api.socket(ask) : null;
+        HttpRequestHead parsed = request.parsed();
+        Map<String, String> headers = api.headers(parsed);
+        HttpAnswer refusal = api.refusal(parsed);
+        Gateway sockets = refusal == null ? api.socket(parsed) : null;
         if (sockets != null) {
-            refusal = SocketChannel.open(ctx, ask, headers, sockets);
+            refusal = SocketChannel.open(ctx, parsed, headers, sockets);
             if (refusal == null) {
                 ctx.pipeline().remove(this);
                 return;
             }
         }
         if (refusal != null) {
-            write(ctx, refusal.with(headers), ask);
+            write(ctx, refusal.with(headers), parsed);
         } else if (request.exchange() != null) {
             exchange = request.exchange();
-            exchange.answer(new ChannelReply(ctx, ask, headers, this));
+            exchange.answer(new ChannelReply(ctx, parsed, headers, this));
         } else {
-            api.handle(ask)
+            api.handle(parsed)
                     .whenComplete((answer, failure) ->
                             ctx.executor()
                                     .execute(() ->
@@ -130,7 +130,7 @@ public final class HttpChannel extends SimpleChannelInboundHandler<HttpObject> {
                                                     ctx,
                                                     (failure == null ? answer : failed(failure))
                                                             .with(headers),
-                                                    ask)));
+                                                    parsed)));
         }
     }
 
@@ -139,8 +139,8 @@ public final class HttpChannel extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     /** Writes a complete response; called on the event loop. */
-    void write(ChannelHandlerContext ctx, HttpAnswer answer, HttpAsk ask) {
-        ctx.writeAndFlush(response(answer, ask.method().equals("HEAD")))
+    void write(ChannelHandlerContext ctx, HttpAnswer answer, HttpRequestHead parsed) {
+        ctx.writeAndFlush(response(answer, parsed.method().equals("HEAD")))
                 .addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
         answered(ctx);
     }

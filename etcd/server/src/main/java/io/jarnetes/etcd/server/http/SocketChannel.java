@@ -1,6 +1,6 @@
 package io.jarnetes.etcd.server.http;
 
-import io.jarnetes.etcd.server.exchange.HttpAsk;
+import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.exchange.Reply;
 import io.jarnetes.etcd.server.gateway.Gateway;
 import io.jarnetes.etcd.server.gateway.GatewaySocket;
@@ -52,8 +52,8 @@ final class SocketChannel extends SimpleChannelInboundHandler<WebSocketFrame> im
         this.channel = channel;
     }
 
-    static boolean isWanted(HttpAsk ask) {
-        return ask.header("upgrade").equalsIgnoreCase("websocket");
+    static boolean isWanted(HttpRequestHead head) {
+        return head.header("upgrade").equalsIgnoreCase("websocket");
     }
 
     /**
@@ -63,15 +63,18 @@ final class SocketChannel extends SimpleChannelInboundHandler<WebSocketFrame> im
      * @return null if it was replaced; otherwise the response to a request that isn't valid here
      */
     static @Nullable HttpAnswer open(
-            ChannelHandlerContext ctx, HttpAsk ask, Map<String, String> headers, Gateway gateway) {
+            ChannelHandlerContext ctx,
+            HttpRequestHead head,
+            Map<String, String> headers,
+            Gateway gateway) {
         int maxBytes = gateway.maxTextBytes();
-        FullHttpRequest request = request(ask);
-        boolean bearer = ask.header("sec-websocket-protocol").startsWith(BEARER);
+        FullHttpRequest request = request(head);
+        boolean bearer = head.header("sec-websocket-protocol").startsWith(BEARER);
         WebSocketServerHandshaker handshaker =
                 new WebSocketServerHandshakerFactory(
-                                ask.path(), bearer ? BEARER : null, false, maxBytes)
+                                head.path(), bearer ? BEARER : null, false, maxBytes)
                         .newHandshaker(request);
-        if (handshaker == null || !ask.method().equals("GET")) {
+        if (handshaker == null || !head.method().equals("GET")) {
             request.release();
             return HttpAnswer.text(400, "Bad Request\n");
         }
@@ -93,33 +96,33 @@ final class SocketChannel extends SimpleChannelInboundHandler<WebSocketFrame> im
         } finally {
             request.release();
         }
-        handler.socket = gateway.socket(authorized(ask), handler);
+        handler.socket = gateway.socket(authorized(head), handler);
         return null;
     }
 
-    private static FullHttpRequest request(HttpAsk ask) {
+    private static FullHttpRequest request(HttpRequestHead head) {
         FullHttpRequest request =
                 new DefaultFullHttpRequest(
-                        HttpVersion.HTTP_1_1, HttpMethod.valueOf(ask.method()), ask.path());
-        ask.headers().forEach((name, value) -> request.headers().set(name, value));
+                        HttpVersion.HTTP_1_1, HttpMethod.valueOf(head.method()), head.path());
+        head.headers().forEach((name, value) -> request.headers().set(name, value));
         return request;
     }
 
-    private static HttpAsk authorized(HttpAsk ask) {
-        Map<String, String> headers = new HashMap<>(ask.headers());
-        String protocol = ask.header("sec-websocket-protocol");
+    private static HttpRequestHead authorized(HttpRequestHead head) {
+        Map<String, String> headers = new HashMap<>(head.headers());
+        String protocol = head.header("sec-websocket-protocol");
         if (!protocol.isEmpty()) {
             int comma = protocol.indexOf("Bearer,");
             String token = comma < 0 ? "" : protocol.substring(comma + "Bearer,".length());
             headers.put("authorization", comma < 0 ? "" : "Bearer " + token.strip());
         }
-        for (String cookie : ask.header("cookie").split(";", -1)) {
+        for (String cookie : head.header("cookie").split(";", -1)) {
             if (cookie.strip().startsWith("token=")) {
                 headers.put(
                         "authorization", "Bearer " + cookie.strip().substring("token=".length()));
             }
         }
-        return ask.with("POST", headers);
+        return head.with("POST", headers);
     }
 
     // Messages from the client

@@ -9,7 +9,7 @@ import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig.AutoCompaction;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.server.config.FeatureGates;
-import io.jarnetes.etcd.server.config.InitialCluster;
+import io.jarnetes.etcd.server.config.InitialClusterFlag;
 import io.jarnetes.etcd.server.config.MemberOptions;
 import io.jarnetes.etcd.server.config.MemberOptions.Checks;
 import io.jarnetes.etcd.server.config.MemberOptions.Feature;
@@ -173,7 +173,7 @@ final class ConfigFromFlags {
         } else if (text.isEmpty()) {
             initial.put(name, advertisePeer.stream().map(URI::toString).toList());
         } else {
-            initial.putAll(InitialCluster.parse(text));
+            initial.putAll(InitialClusterFlag.parse(text));
         }
         return new EtcdConfig.Cluster(
                 initial,

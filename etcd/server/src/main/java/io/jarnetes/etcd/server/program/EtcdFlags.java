@@ -56,7 +56,7 @@ final class EtcdFlags {
     final LogFlags logs = new LogFlags(flags);
     final CheckFlags checks = new CheckFlags(flags);
     final DiscoveryFlags discovery = new DiscoveryFlags(flags);
-    private final LackingFlags lacking = new LackingFlags(flags);
+    private final UnsupportedFlags unsupported = new UnsupportedFlags(flags);
 
     // The member and its cluster
 
@@ -370,7 +370,7 @@ final class EtcdFlags {
      * @throws BootException if a flag asks for a feature that is missing here
      */
     void refuseLacking() {
-        lacking.refuse();
+        unsupported.refuse();
         for (Flag<Duration> flag : List.of(raftRead, raftWrite)) {
             if (flag.get().compareTo(CheckFlags.PEER_TIMEOUT) > 0) {
                 throw new BootException(

@@ -6,7 +6,7 @@ import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
-import io.jarnetes.etcd.server.exchange.HttpAsk;
+import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.http.HttpAnswer;
 import io.jarnetes.etcd.server.http.HttpSite;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
@@ -37,10 +37,10 @@ final class ProxySite implements HttpSite {
     }
 
     @Override
-    public CompletableFuture<HttpAnswer> handle(HttpAsk ask) {
-        return switch (ask.path()) {
+    public CompletableFuture<HttpAnswer> handle(HttpRequestHead request) {
+        return switch (request.path()) {
             case "/health", "/proxy/health" ->
-                    ask.method().equals("GET")
+                    request.method().equals("GET")
                             ? health()
                             : CompletableFuture.completedFuture(
                                     HttpAnswer.text(405, "Method Not Allowed\n"));

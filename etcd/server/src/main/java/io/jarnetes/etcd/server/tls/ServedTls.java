@@ -75,7 +75,7 @@ public record ServedTls(
             return;
         }
         try {
-            Admissions.revoked(list);
+            CertificatePolicy.revoked(list);
         } catch (NoSuchFileException e) {
             throw new BootException("open " + list + ": no such file or directory", e);
         } catch (IOException | CRLException | CertificateException e) {

@@ -68,7 +68,8 @@ public final class TlsContexts {
         if (ca == null) {
             return config.clientCertAuth() ? new AnyCertificate() : null;
         }
-        return Admissions.ofClients(Tls.trust(Pem.certificates(ca), false), config.admission());
+        return CertificatePolicy.ofClients(
+                Tls.trust(Pem.certificates(ca), false), config.admission());
     }
 
     /** The context for connections to peers; called for each connection. */
@@ -94,7 +95,8 @@ public final class TlsContexts {
         Path ca = config.trustedCa();
         return ca == null
                 ? new AnyCertificate()
-                : Admissions.ofServers(Tls.trust(Pem.certificates(ca), true), config.admission());
+                : CertificatePolicy.ofServers(
+                        Tls.trust(Pem.certificates(ca), true), config.admission());
     }
 
     private List<Path> files(Path certificate, Path key) {

@@ -1,6 +1,6 @@
 package io.jarnetes.etcd.server.v2http;
 
-import io.jarnetes.etcd.server.exchange.HttpAsk;
+import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.function.Function;
@@ -23,15 +23,15 @@ final class Access {
         this.commonName = commonName;
     }
 
-    private static boolean writes(HttpAsk ask) {
-        return !ask.method().equals("GET") && !ask.method().equals("HEAD");
+    private static boolean writes(HttpRequestHead request) {
+        return !request.method().equals("GET") && !request.method().equals("HEAD");
     }
 
     /** The user that the request's password or certificate belongs to; null if there is none. */
-    private @Nullable V2User user(HttpAsk ask) {
-        String header = ask.header("authorization");
+    private @Nullable V2User user(HttpRequestHead request) {
+        String header = request.header("authorization");
         if (header.isEmpty()) {
-            SSLSession session = ask.session();
+            SSLSession session = request.session();
             String name = session == null ? "" : commonName.apply(session);
             return name.isEmpty() ? null : users.find(name);
         }
@@ -48,28 +48,28 @@ final class Access {
         }
     }
 
-    boolean mayUseKey(HttpAsk ask, String key, boolean recursive) {
-        V2User user = user(ask);
+    boolean mayUseKey(HttpRequestHead request, String key, boolean recursive) {
+        V2User user = user(request);
         if (user == null) {
             V2Role guest = users.findRole(V2Role.GUEST);
-            return ask.header("authorization").isEmpty()
+            return request.header("authorization").isEmpty()
                     && guest != null
-                    && guest.allows(key, writes(ask), false);
+                    && guest.allows(key, writes(request), false);
         }
         for (String name : V2Role.orNone(user.roles())) {
             V2Role role = users.findRole(name);
-            if (role != null && role.allows(key, writes(ask), recursive)) {
+            if (role != null && role.allows(key, writes(request), recursive)) {
                 return true;
             }
         }
         return false;
     }
 
-    boolean isRoot(HttpAsk ask) {
+    boolean isRoot(HttpRequestHead request) {
         if (!users.isEnabled()) {
             return true;
         }
-        V2User user = user(ask);
+        V2User user = user(request);
         return user != null && V2Role.orNone(user.roles()).contains(V2Role.ROOT);
     }
 }

@@ -1,6 +1,6 @@
 package io.jarnetes.etcd.server.v2http;
 
-import io.jarnetes.etcd.server.exchange.HttpAsk;
+import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.exchange.Reply;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.storage.json.GoJson;
@@ -28,28 +28,28 @@ final class AuthHandler {
         this.access = access;
     }
 
-    void answer(HttpAsk ask, Body body, Reply reply) {
+    void answer(HttpRequestHead request, Body body, Reply reply) {
         List<String> parts =
-                new ArrayList<>(List.of(ask.path().substring(PATH.length()).split("/")));
+                new ArrayList<>(List.of(request.path().substring(PATH.length()).split("/")));
         boolean one = parts.size() > 1 || parts.getFirst().equals("enable");
         boolean allowed =
                 one
-                        ? V2Answer.allows(ask, reply, "GET", "PUT", "DELETE")
-                        : V2Answer.allows(ask, reply, "GET");
+                        ? V2Answer.allows(request, reply, "GET", "PUT", "DELETE")
+                        : V2Answer.allows(request, reply, "GET");
         if (allowed) {
             Thread.ofVirtual()
                     .name("etcd-v2-auth")
-                    .start(() -> answered(ask, body, parts).write(reply));
+                    .start(() -> answered(request, body, parts).write(reply));
         }
     }
 
-    private V2Answer answered(HttpAsk ask, Body body, List<String> parts) {
-        boolean open = parts.getFirst().equals("enable") && ask.method().equals("GET");
+    private V2Answer answered(HttpRequestHead request, Body body, List<String> parts) {
+        boolean open = parts.getFirst().equals("enable") && request.method().equals("GET");
         try {
-            if (!open && !access.isRoot(ask)) {
+            if (!open && !access.isRoot(request)) {
                 return V2Answer.message(401, "Insufficient credentials");
             }
-            return answer(ask, body, parts).with(V2Api.clusterHeader(member));
+            return answer(request, body, parts).with(V2Api.clusterHeader(member));
         } catch (Refusal refusal) {
             return refusal.answer().with(V2Api.clusterHeader(member));
         } catch (V2Exception e) {
@@ -60,15 +60,15 @@ final class AuthHandler {
         }
     }
 
-    private V2Answer answer(HttpAsk ask, Body body, List<String> parts) {
+    private V2Answer answer(HttpRequestHead request, Body body, List<String> parts) {
         if (parts.size() > 2) {
             throw new Refusal(400, "Invalid path");
         }
         String name = parts.size() < 2 ? "" : parts.get(1);
         return switch (parts.getFirst()) {
-            case "enable" -> enable(ask.method());
-            case "users" -> name.isEmpty() ? allUsers() : user(name, ask.method(), body);
-            case "roles" -> name.isEmpty() ? allRoles() : role(name, ask.method(), body);
+            case "enable" -> enable(request.method());
+            case "users" -> name.isEmpty() ? allUsers() : user(name, request.method(), body);
+            case "roles" -> name.isEmpty() ? allRoles() : role(name, request.method(), body);
             default -> V2Answer.text(404, "404 page not found\n");
         };
     }

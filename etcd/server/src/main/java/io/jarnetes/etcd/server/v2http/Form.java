@@ -1,6 +1,6 @@
 package io.jarnetes.etcd.server.v2http;
 
-import io.jarnetes.etcd.server.exchange.HttpAsk;
+import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.storage.v2store.V2Error;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -26,10 +26,11 @@ final class Form {
     /**
      * @throws io.jarnetes.etcd.storage.v2store.V2Exception if it can't be read
      */
-    static Form of(HttpAsk ask, Body body) {
+    static Form of(HttpRequestHead request, Body body) {
         Form form = new Form();
-        String type = ask.header("content-type").split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
-        boolean sends = Set.of("POST", "PUT", "PATCH").contains(ask.method());
+        String type =
+                request.header("content-type").split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
+        boolean sends = Set.of("POST", "PUT", "PATCH").contains(request.method());
         if (sends && type.equals("application/x-www-form-urlencoded")) {
             if (body.isTooLong()) {
                 form.fail("http: POST too large");
@@ -37,7 +38,7 @@ final class Form {
                 form.parse(body.text());
             }
         }
-        form.parse(ask.rawQuery());
+        form.parse(request.rawQuery());
         if (form.failure != null) {
             throw V2Error.INVALID_FORM.because(form.failure);
         }

@@ -1,7 +1,7 @@
 package io.jarnetes.etcd.server.v2http;
 
 import io.jarnetes.etcd.proto.etcdserverpb.Request;
-import io.jarnetes.etcd.server.exchange.HttpAsk;
+import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.storage.v2store.V2Error;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -30,15 +30,15 @@ record KeyRequest(Request.Builder request, boolean quiet) {
      *
      * @throws io.jarnetes.etcd.storage.v2store.V2Exception for a mistake
      */
-    static KeyRequest of(HttpAsk ask, Body body, InstantSource clock) {
-        Form form = Form.of(ask, body);
-        String path = ask.path().substring(PATH.length());
+    static KeyRequest of(HttpRequestHead head, Body body, InstantSource clock) {
+        Form form = Form.of(head, body);
+        String path = head.path().substring(PATH.length());
         path = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
         if (path.chars().filter(c -> c == '/').count() > MAX_DEPTH) {
             throw V2Error.INVALID_FORM.because(
                     "a key can be in " + MAX_DEPTH + " directories at most");
         }
-        Request.Builder request = Request.newBuilder().setMethod(ask.method());
+        Request.Builder request = Request.newBuilder().setMethod(head.method());
         request.setPath(ROOT + path);
         request.setPrevIndex(form.number("prevIndex", V2Error.INDEX_NOT_A_NUMBER));
         request.setSince(form.number("waitIndex", V2Error.INDEX_NOT_A_NUMBER));
@@ -48,7 +48,7 @@ record KeyRequest(Request.Builder request, boolean quiet) {
         request.setDir(form.flag("dir"));
         request.setQuorum(form.flag("quorum"));
         request.setStream(form.flag("stream"));
-        if (request.getWait() && !ask.method().equals("GET")) {
+        if (request.getWait() && !head.method().equals("GET")) {
             throw V2Error.INVALID_FIELD.because("\"wait\" can only be used with GET requests");
         }
         if (form.has("prevValue") && form.text("prevValue").isEmpty()) {

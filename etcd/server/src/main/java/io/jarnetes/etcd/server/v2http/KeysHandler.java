@@ -1,7 +1,7 @@
 package io.jarnetes.etcd.server.v2http;
 
 import io.jarnetes.etcd.proto.etcdserverpb.Request;
-import io.jarnetes.etcd.server.exchange.HttpAsk;
+import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.exchange.Reply;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.storage.v2store.V2Error;
@@ -36,20 +36,20 @@ final class KeysHandler {
      * @param began is given the receiver of the client's events, if the response takes long; called
      *     on the event loop
      */
-    void answer(HttpAsk ask, Body body, Reply reply, Consumer<Client> began) {
-        if (!V2Answer.allows(ask, reply, "HEAD", "GET", "PUT", "POST", "DELETE")) {
+    void answer(HttpRequestHead head, Body body, Reply reply, Consumer<Client> began) {
+        if (!V2Answer.allows(head, reply, "HEAD", "GET", "PUT", "POST", "DELETE")) {
             return;
         }
         try {
-            KeyRequest asked = KeyRequest.of(ask, body, InstantSource.system());
+            KeyRequest asked = KeyRequest.of(head, body, InstantSource.system());
             if (!users.isEnabled()) {
                 permitted(asked, reply, began);
                 return;
             }
-            String key = ask.path().substring(KeyRequest.PATH.length());
+            String key = head.path().substring(KeyRequest.PATH.length());
             boolean recursive = asked.request().getRecursive();
             CompletableFuture.supplyAsync(
-                            () -> access.mayUseKey(ask, key, recursive),
+                            () -> access.mayUseKey(head, key, recursive),
                             member.runtime().background())
                     .thenAcceptAsync(
                             may -> {

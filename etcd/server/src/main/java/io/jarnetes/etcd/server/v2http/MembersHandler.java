@@ -1,10 +1,10 @@
 package io.jarnetes.etcd.server.v2http;
 
-import io.jarnetes.etcd.server.duties.Reconfiguration;
-import io.jarnetes.etcd.server.exchange.HttpAsk;
+import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.exchange.Reply;
 import io.jarnetes.etcd.server.member.Caller;
 import io.jarnetes.etcd.server.member.EtcdMember;
+import io.jarnetes.etcd.server.tasks.Reconfiguration;
 import io.jarnetes.etcd.storage.json.GoJson;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.membership.MembershipException;
@@ -41,35 +41,35 @@ final class MembersHandler {
         return new Refusal(status, text);
     }
 
-    void answer(HttpAsk ask, Body body, Reply reply) {
-        if (!V2Answer.allows(ask, reply, "GET", "POST", "DELETE", "PUT")) {
+    void answer(HttpRequestHead request, Body body, Reply reply) {
+        if (!V2Answer.allows(request, reply, "GET", "POST", "DELETE", "PUT")) {
             return;
         }
-        if (ask.method().equals("GET") || !users.isEnabled()) {
-            permitted(ask, body, reply);
+        if (request.method().equals("GET") || !users.isEnabled()) {
+            permitted(request, body, reply);
             return;
         }
         member.runtime()
                 .background()
                 .execute(() -> {
-                    if (access.isRoot(ask)) {
-                        permitted(ask, body, reply);
+                    if (access.isRoot(request)) {
+                        permitted(request, body, reply);
                     } else {
                         V2Answer.message(401, "Insufficient credentials").write(reply);
                     }
                 });
     }
 
-    private void permitted(HttpAsk ask, Body body, Reply reply) {
-        String name = ask.path().substring(PATH.length()).replaceFirst("^/", "");
+    private void permitted(HttpRequestHead request, Body body, Reply reply) {
+        String name = request.path().substring(PATH.length()).replaceFirst("^/", "");
         CompletableFuture<V2Answer> answer;
         try {
             answer =
-                    switch (ask.method()) {
+                    switch (request.method()) {
                         case "GET" -> CompletableFuture.completedFuture(get(name));
-                        case "POST" -> add(urls(ask, body));
+                        case "POST" -> add(urls(request, body));
                         case "DELETE" -> remove(name);
-                        default -> update(name, ask, body);
+                        default -> update(name, request, body);
                     };
         } catch (RuntimeException e) {
             answer = CompletableFuture.failedFuture(e);
@@ -166,9 +166,9 @@ final class MembersHandler {
                 });
     }
 
-    private CompletableFuture<V2Answer> update(String name, HttpAsk ask, Body body) {
+    private CompletableFuture<V2Answer> update(String name, HttpRequestHead request, Body body) {
         long id = id(name);
-        List<String> urls = urls(ask, body);
+        List<String> urls = urls(request, body);
         return asAdmin(() -> changes.update(id, urls))
                 .handle((done, failure) -> {
                     throwIf(failure, MembershipException.Code.PEER_URL_EXISTS, 409, null);
@@ -218,8 +218,9 @@ final class MembersHandler {
         }
     }
 
-    private static List<String> urls(HttpAsk ask, Body body) {
-        String type = ask.header("content-type").split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
+    private static List<String> urls(HttpRequestHead request, Body body) {
+        String type =
+                request.header("content-type").split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
         if (!type.equals("application/json")) {
             throw refusal(415, "Bad Content-Type " + type + ", accept application/json");
         }

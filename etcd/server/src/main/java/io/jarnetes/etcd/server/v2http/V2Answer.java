@@ -1,6 +1,6 @@
 package io.jarnetes.etcd.server.v2http;
 
-import io.jarnetes.etcd.server.exchange.HttpAsk;
+import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.exchange.Reply;
 import io.jarnetes.etcd.storage.json.GoJson;
 import java.nio.charset.StandardCharsets;
@@ -37,8 +37,8 @@ record V2Answer(int status, Map<String, String> headers, String body) {
     }
 
     /** Whether the request has one of these methods; if not, answers it with an error. */
-    static boolean allows(HttpAsk ask, Reply reply, String... methods) {
-        if (List.of(methods).contains(ask.method())) {
+    static boolean allows(HttpRequestHead request, Reply reply, String... methods) {
+        if (List.of(methods).contains(request.method())) {
             return true;
         }
         text(405, "Method Not Allowed\n")

@@ -1,11 +1,11 @@
 package io.jarnetes.etcd.server.v2http;
 
-import io.jarnetes.etcd.server.duties.Reconfiguration;
 import io.jarnetes.etcd.server.exchange.Exchange;
-import io.jarnetes.etcd.server.exchange.HttpAsk;
+import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.exchange.Reply;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.metrics.Statistics;
+import io.jarnetes.etcd.server.tasks.Reconfiguration;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.v2store.V2Store;
 import java.util.Map;
@@ -54,31 +54,31 @@ public final class V2Api {
     }
 
     /** Begins to read a request. */
-    public Exchange open(HttpAsk ask) {
-        return new V2Exchange(this, ask);
+    public Exchange open(HttpRequestHead request) {
+        return new V2Exchange(this, request);
     }
 
     /**
      * @param began is given the receiver of the client's events, if the response takes long; called
      *     on the event loop
      */
-    void answer(HttpAsk ask, Body body, Reply reply, Consumer<Client> began) {
-        String path = ask.path().substring("/v2/".length());
+    void answer(HttpRequestHead request, Body body, Reply reply, Consumer<Client> began) {
+        String path = request.path().substring("/v2/".length());
         if (path.startsWith("keys")) {
-            keys.answer(ask, body, reply, began);
+            keys.answer(request, body, reply, began);
         } else if (path.startsWith("members")) {
-            members.answer(ask, body, reply);
+            members.answer(request, body, reply);
         } else if (path.startsWith("auth")) {
-            auth.answer(ask, body, reply);
+            auth.answer(request, body, reply);
         } else if (path.equals("machines")) {
-            machines(ask, reply);
-        } else if (V2Answer.allows(ask, reply, "GET")) {
+            machines(request, reply);
+        } else if (V2Answer.allows(request, reply, "GET")) {
             stats(path, reply);
         }
     }
 
-    private void machines(HttpAsk ask, Reply reply) {
-        if (V2Answer.allows(ask, reply, "GET", "HEAD")) {
+    private void machines(HttpRequestHead request, Reply reply) {
+        if (V2Answer.allows(request, reply, "GET", "HEAD")) {
             String urls = String.join(", ", member.stores().cluster().clientUrls());
             V2Answer.text(200, urls).write(reply);
         }

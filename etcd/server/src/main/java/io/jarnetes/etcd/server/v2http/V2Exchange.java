@@ -1,21 +1,21 @@
 package io.jarnetes.etcd.server.v2http;
 
 import io.jarnetes.etcd.server.exchange.Exchange;
-import io.jarnetes.etcd.server.exchange.HttpAsk;
+import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.exchange.Reply;
 import io.netty.buffer.ByteBuf;
 
 /** A request to the API. */
 final class V2Exchange implements Exchange {
     private final V2Api api;
-    private final HttpAsk ask;
+    private final HttpRequestHead request;
     private final Body body = new Body();
     private Client client = Client.NONE;
     private boolean isGone;
 
-    V2Exchange(V2Api api, HttpAsk ask) {
+    V2Exchange(V2Api api, HttpRequestHead request) {
         this.api = api;
-        this.ask = ask;
+        this.request = request;
     }
 
     @Override
@@ -25,7 +25,7 @@ final class V2Exchange implements Exchange {
 
     @Override
     public void answer(Reply reply) {
-        api.answer(ask, body, reply, this::began);
+        api.answer(request, body, reply, this::began);
     }
 
     private void began(Client who) {

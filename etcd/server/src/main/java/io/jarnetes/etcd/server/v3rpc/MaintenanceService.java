@@ -25,9 +25,9 @@ import io.jarnetes.etcd.proto.etcdserverpb.StatusResponse;
 import io.jarnetes.etcd.server.apply.ServerError;
 import io.jarnetes.etcd.server.apply.ServerException;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
-import io.jarnetes.etcd.server.duties.Downgrades;
-import io.jarnetes.etcd.server.duties.MemberStatus;
 import io.jarnetes.etcd.server.member.EtcdMember;
+import io.jarnetes.etcd.server.tasks.Downgrades;
+import io.jarnetes.etcd.server.tasks.MemberStatus;
 import io.jarnetes.etcd.server.v3rpc.call.Rpc;
 import io.jarnetes.etcd.storage.auth.AuthException;
 import io.jarnetes.etcd.storage.membership.Member;
@@ -198,7 +198,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
             call.onError(rpc.statuses().of(e));
             return;
         }
-        SnapshotSender sender = new SnapshotSender(member, call);
+        SnapshotStreamer sender = new SnapshotStreamer(member, call);
         call.setOnReadyHandler(sender::ready);
         call.setOnCancelHandler(sender::cancelled);
         member.databaseSnapshot()

@@ -3,7 +3,7 @@ package io.jarnetes.etcd.server.mixed;
 import io.jarnetes.base.Transcripts;
 import io.jarnetes.etcd.server.api.ApiTranscript;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
-import io.jarnetes.etcd.server.mixed.cluster.Make;
+import io.jarnetes.etcd.server.mixed.cluster.Implementation;
 import io.jarnetes.etcd.server.mixed.cluster.Settings;
 import io.jarnetes.etcd.server.mixed.cluster.Upstream;
 import java.io.IOException;
@@ -44,7 +44,7 @@ class ApiTranscriptPeersTest {
         List<String> expected = Files.readAllLines(file);
         Settings settings =
                 name.startsWith("v2") ? Settings.PLAIN.with("--enable-v2") : Settings.PLAIN;
-        try (Cluster cluster = Cluster.start(data, upstream, settings, Make.GO);
+        try (Cluster cluster = Cluster.start(data, upstream, settings, Implementation.GO);
                 ApiTranscript transcript =
                         new ApiTranscript(
                                 URI.create(cluster.nodes().getFirst().clientUrl()),

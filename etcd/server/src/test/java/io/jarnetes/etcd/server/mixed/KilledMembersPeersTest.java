@@ -1,7 +1,7 @@
 package io.jarnetes.etcd.server.mixed;
 
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
-import io.jarnetes.etcd.server.mixed.cluster.Make;
+import io.jarnetes.etcd.server.mixed.cluster.Implementation;
 import io.jarnetes.etcd.server.mixed.cluster.Node;
 import io.jarnetes.etcd.server.mixed.cluster.Settings;
 import io.jarnetes.etcd.server.mixed.cluster.Upstream;
@@ -27,31 +27,41 @@ final class KilledMembersPeersTest {
 
     static Stream<Arguments> clusters() {
         return Stream.of(
-                Arguments.of(Upstream.V3_5_30, List.of(Make.GO, Make.JAVA, Make.JAVA)),
-                Arguments.of(Upstream.V3_6, List.of(Make.JAVA, Make.GO, Make.GO)));
+                Arguments.of(
+                        Upstream.V3_5_30,
+                        List.of(Implementation.GO, Implementation.JAVA, Implementation.JAVA)),
+                Arguments.of(
+                        Upstream.V3_6,
+                        List.of(Implementation.JAVA, Implementation.GO, Implementation.GO)));
     }
 
     @ParameterizedTest(name = "{0}, {1}")
     @MethodSource("clusters")
-    void nothingAcknowledgedIsLost(Upstream upstream, List<Make> makes) {
-        Seeds.run(seed -> run(upstream, makes, seed));
+    void nothingAcknowledgedIsLost(Upstream upstream, List<Implementation> implementations) {
+        Seeds.run(seed -> run(upstream, implementations, seed));
     }
 
-    private void run(Upstream upstream, List<Make> makes, long seed) throws Exception {
+    private void run(Upstream upstream, List<Implementation> implementations, long seed)
+            throws Exception {
         Random random = new Random(seed);
         // A short log, so that snapshots are taken and sent while members are killed.
         Settings settings = Settings.PLAIN.asProcesses().with(upstream.shortLogs());
-        try (Cluster cluster = Cluster.start(dir, upstream, settings, makes.toArray(Make[]::new));
+        try (Cluster cluster =
+                        Cluster.start(
+                                dir,
+                                upstream,
+                                settings,
+                                implementations.toArray(Implementation[]::new));
                 Load load = new Load(cluster, seed)) {
             load.awaitProgress();
             for (int i = 0; i < ROUNDS; i++) {
                 Node victim =
                         random.nextBoolean()
                                 ? cluster.leader()
-                                : cluster.nodes().get(random.nextInt(makes.size()));
+                                : cluster.nodes().get(random.nextInt(implementations.size()));
                 cluster.kill(victim);
                 load.awaitProgress();
-                cluster.restart(victim, victim.make());
+                cluster.restart(victim, victim.implementation());
                 load.awaitProgress();
             }
             cluster.nodes().forEach(cluster::kill);

@@ -7,7 +7,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
-import io.jarnetes.etcd.server.mixed.cluster.Make;
+import io.jarnetes.etcd.server.mixed.cluster.Implementation;
 import io.jarnetes.etcd.server.mixed.cluster.Node;
 import io.jarnetes.etcd.server.mixed.cluster.Settings;
 import io.jarnetes.etcd.server.mixed.cluster.Upstream;
@@ -48,7 +48,8 @@ final class LeaderKilledPeersTest {
 
     static Stream<Arguments> leaders() {
         return Stream.of(
-                Arguments.of(Upstream.V3_6, Make.GO), Arguments.of(Upstream.V3_5_30, Make.JAVA));
+                Arguments.of(Upstream.V3_6, Implementation.GO),
+                Arguments.of(Upstream.V3_5_30, Implementation.JAVA));
     }
 
     /** An error response, and the time after which it came. */
@@ -61,10 +62,17 @@ final class LeaderKilledPeersTest {
      */
     @ParameterizedTest(name = "{0}, {1} led")
     @MethodSource("leaders")
-    void membersOfBothImplementationsGiveTheSameError(Upstream upstream, Make leads)
+    void membersOfBothImplementationsGiveTheSameError(Upstream upstream, Implementation leads)
             throws Exception {
         Settings settings = Settings.PLAIN.asProcesses();
-        try (Cluster cluster = Cluster.start(dir, upstream, settings, leads, Make.GO, Make.JAVA);
+        try (Cluster cluster =
+                        Cluster.start(
+                                dir,
+                                upstream,
+                                settings,
+                                leads,
+                                Implementation.GO,
+                                Implementation.JAVA);
                 var executor = Executors.newVirtualThreadPerTaskExecutor()) {
             Node leader = cluster.node("m0");
             cluster.moveLeader(leader);
@@ -100,7 +108,13 @@ final class LeaderKilledPeersTest {
         Settings settings =
                 Settings.PLAIN.with("--election-timeout=" + TIME_OUT.toMillis()).asProcesses();
         try (Cluster cluster =
-                Cluster.start(dir, Upstream.V3_6, settings, Make.JAVA, Make.JAVA, Make.JAVA)) {
+                Cluster.start(
+                        dir,
+                        Upstream.V3_6,
+                        settings,
+                        Implementation.JAVA,
+                        Implementation.JAVA,
+                        Implementation.JAVA)) {
             Node first = cluster.leader();
             long killed = System.nanoTime();
             cluster.kill(first);

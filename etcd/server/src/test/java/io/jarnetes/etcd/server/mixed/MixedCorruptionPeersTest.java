@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Eventually;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
-import io.jarnetes.etcd.server.mixed.cluster.Make;
+import io.jarnetes.etcd.server.mixed.cluster.Implementation;
 import io.jarnetes.etcd.server.mixed.cluster.Node;
 import io.jarnetes.etcd.server.mixed.cluster.Settings;
 import io.jarnetes.etcd.server.mixed.cluster.Upstream;
@@ -41,7 +41,8 @@ class MixedCorruptionPeersTest {
                                 "--experimental-compact-hash-check-enabled",
                                 "--experimental-compact-hash-check-time=1s",
                                 "--experimental-corrupt-check-time=1s");
-        try (Cluster cluster = Cluster.start(dir, upstream, settings, Make.GO, Make.JAVA)) {
+        try (Cluster cluster =
+                Cluster.start(dir, upstream, settings, Implementation.GO, Implementation.JAVA)) {
             for (int i = 0; i < 5; i++) {
                 cluster.ctl().run("put", "k" + i, "v");
             }

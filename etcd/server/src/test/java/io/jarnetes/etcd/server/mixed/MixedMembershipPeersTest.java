@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.proto.etcdserverpb.Member;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
-import io.jarnetes.etcd.server.mixed.cluster.Make;
+import io.jarnetes.etcd.server.mixed.cluster.Implementation;
 import io.jarnetes.etcd.server.mixed.cluster.Node;
 import io.jarnetes.etcd.server.mixed.cluster.PeerTls;
 import io.jarnetes.etcd.server.mixed.cluster.Settings;
@@ -36,15 +36,19 @@ final class MixedMembershipPeersTest {
                 "comers",
                 2,
                 Stream.of(
-                        Arguments.of(Make.JAVA, Make.GO, Upstream.V3_5_30, false),
-                        Arguments.of(Make.GO, Make.JAVA, Upstream.V3_5_16, true),
-                        Arguments.of(Make.JAVA, Make.GO, Upstream.V3_6, true),
-                        Arguments.of(Make.GO, Make.JAVA, Upstream.V3_6, false)));
+                        Arguments.of(
+                                Implementation.JAVA, Implementation.GO, Upstream.V3_5_30, false),
+                        Arguments.of(
+                                Implementation.GO, Implementation.JAVA, Upstream.V3_5_16, true),
+                        Arguments.of(Implementation.JAVA, Implementation.GO, Upstream.V3_6, true),
+                        Arguments.of(
+                                Implementation.GO, Implementation.JAVA, Upstream.V3_6, false)));
     }
 
     @ParameterizedTest(name = "{0} comes to {1}, {2}, mutual TLS: {3}")
     @MethodSource("comers")
-    void aMemberJoinsLeadsLeavesAndJoinsAgain(Make guest, Make host, Upstream upstream, boolean tls)
+    void aMemberJoinsLeadsLeavesAndJoinsAgain(
+            Implementation guest, Implementation host, Upstream upstream, boolean tls)
             throws Exception {
         Settings settings =
                 tls ? Settings.PLAIN.withTls(PeerTls.create(dir.resolve("pki"))) : Settings.PLAIN;

@@ -8,7 +8,7 @@ import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
 import io.jarnetes.etcd.server.mixed.cluster.Endpoint;
-import io.jarnetes.etcd.server.mixed.cluster.Make;
+import io.jarnetes.etcd.server.mixed.cluster.Implementation;
 import io.jarnetes.etcd.server.mixed.cluster.Node;
 import io.jarnetes.etcd.server.mixed.cluster.PeerTls;
 import io.jarnetes.etcd.server.mixed.cluster.Settings;
@@ -57,17 +57,27 @@ final class MixedSnapshotPeersTest {
                 "sides",
                 3,
                 Stream.of(
-                        Arguments.of(Make.GO, Make.JAVA, Upstream.V3_5_16, Tls.MUTUAL),
-                        Arguments.of(Make.JAVA, Make.GO, Upstream.V3_5_30, Tls.AUTO),
-                        Arguments.of(Make.GO, Make.JAVA, Upstream.V3_6, Tls.NONE),
-                        Arguments.of(Make.JAVA, Make.GO, Upstream.V3_6, Tls.MUTUAL),
-                        Arguments.of(Make.GO, Make.JAVA, Upstream.V3_7, Tls.MUTUAL),
-                        Arguments.of(Make.JAVA, Make.GO, Upstream.V3_7, Tls.NONE)));
+                        Arguments.of(
+                                Implementation.GO,
+                                Implementation.JAVA,
+                                Upstream.V3_5_16,
+                                Tls.MUTUAL),
+                        Arguments.of(
+                                Implementation.JAVA, Implementation.GO, Upstream.V3_5_30, Tls.AUTO),
+                        Arguments.of(
+                                Implementation.GO, Implementation.JAVA, Upstream.V3_6, Tls.NONE),
+                        Arguments.of(
+                                Implementation.JAVA, Implementation.GO, Upstream.V3_6, Tls.MUTUAL),
+                        Arguments.of(
+                                Implementation.GO, Implementation.JAVA, Upstream.V3_7, Tls.MUTUAL),
+                        Arguments.of(
+                                Implementation.JAVA, Implementation.GO, Upstream.V3_7, Tls.NONE)));
     }
 
     @ParameterizedTest(name = "{0} leads, {1} gets it, {2}, TLS: {3}")
     @MethodSource("sides")
-    void aMemberThatIsBehindGetsTheDatabase(Make leads, Make behind, Upstream upstream, Tls tls)
+    void aMemberThatIsBehindGetsTheDatabase(
+            Implementation leads, Implementation behind, Upstream upstream, Tls tls)
             throws Exception {
         Settings settings =
                 Settings.PLAIN.with(upstream.shortLogs()).with("--strict-reconfig-check=false");

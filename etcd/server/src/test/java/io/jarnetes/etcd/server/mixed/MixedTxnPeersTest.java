@@ -13,7 +13,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.TxnRequest;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
 import io.jarnetes.etcd.server.mixed.cluster.Endpoint;
 import io.jarnetes.etcd.server.mixed.cluster.Etcdctl;
-import io.jarnetes.etcd.server.mixed.cluster.Make;
+import io.jarnetes.etcd.server.mixed.cluster.Implementation;
 import io.jarnetes.etcd.server.mixed.cluster.Settings;
 import io.jarnetes.etcd.server.mixed.cluster.Upstream;
 import java.nio.file.Path;
@@ -40,7 +40,13 @@ final class MixedTxnPeersTest {
     void aTransactionWithAForbiddenReadWritesNothing(Upstream upstream) throws Exception {
         Settings settings = Settings.PLAIN.with("--bcrypt-cost=4");
         try (Cluster cluster =
-                Cluster.start(dir, upstream, settings, Make.GO, Make.JAVA, Make.GO)) {
+                Cluster.start(
+                        dir,
+                        upstream,
+                        settings,
+                        Implementation.GO,
+                        Implementation.JAVA,
+                        Implementation.GO)) {
             Etcdctl ctl = cluster.ctl();
             ctl.run("user", "add", "root:secret");
             ctl.run("user", "grant-role", "root", "root");
@@ -49,7 +55,7 @@ final class MixedTxnPeersTest {
             ctl.run("role", "grant-permission", "writes", "write", "k");
             ctl.run("user", "grant-role", "writer", "writes");
             ctl.run("auth", "enable");
-            Endpoint ours = cluster.endpoint(cluster.any(Make.JAVA));
+            Endpoint ours = cluster.endpoint(cluster.any(Implementation.JAVA));
             AuthTraffic.become(ours, "writer");
             ours.kv().put(put());
             assertThatThrownBy(() -> ours.kv().txn(putAndRead(0)))
@@ -64,8 +70,14 @@ final class MixedTxnPeersTest {
     @MethodSource("upstreams")
     void aTransactionWithAnInvalidRevisionWritesNothing(Upstream upstream) throws Exception {
         try (Cluster cluster =
-                Cluster.start(dir, upstream, Settings.PLAIN, Make.GO, Make.JAVA, Make.GO)) {
-            Endpoint ours = cluster.endpoint(cluster.any(Make.JAVA));
+                Cluster.start(
+                        dir,
+                        upstream,
+                        Settings.PLAIN,
+                        Implementation.GO,
+                        Implementation.JAVA,
+                        Implementation.GO)) {
+            Endpoint ours = cluster.endpoint(cluster.any(Implementation.JAVA));
             long first = ours.kv().put(put()).getHeader().getRevision();
             long last = ours.kv().put(put()).getHeader().getRevision();
             assertThatThrownBy(() -> ours.kv().txn(putAndRead(last + 1)))
@@ -87,14 +99,20 @@ final class MixedTxnPeersTest {
     void nestedTransactionsWithoutSpaceGiveTheSameResultOnAllMembers(Upstream upstream)
             throws Exception {
         try (Cluster cluster =
-                Cluster.start(dir, upstream, Settings.PLAIN, Make.GO, Make.JAVA, Make.GO)) {
-            Endpoint theirs = cluster.endpoint(cluster.any(Make.GO));
+                Cluster.start(
+                        dir,
+                        upstream,
+                        Settings.PLAIN,
+                        Implementation.GO,
+                        Implementation.JAVA,
+                        Implementation.GO)) {
+            Endpoint theirs = cluster.endpoint(cluster.any(Implementation.GO));
             theirs.maintenance()
                     .alarm(
                             AlarmRequest.newBuilder()
                                     .setAction(AlarmRequest.AlarmAction.ACTIVATE)
                                     .setAlarm(AlarmType.NOSPACE)
-                                    .setMemberID(cluster.id(cluster.any(Make.GO)))
+                                    .setMemberID(cluster.id(cluster.any(Implementation.GO)))
                                     .build());
             TxnRequest inner =
                     TxnRequest.newBuilder()

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Eventually;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
-import io.jarnetes.etcd.server.mixed.cluster.Make;
+import io.jarnetes.etcd.server.mixed.cluster.Implementation;
 import io.jarnetes.etcd.server.mixed.cluster.Node;
 import io.jarnetes.etcd.server.mixed.cluster.Settings;
 import io.jarnetes.etcd.server.mixed.cluster.Upstream;
@@ -62,11 +62,20 @@ class MixedV2PeersTest {
                             .with("--enable-v2", "--strict-reconfig-check=false")
                             .with(Upstream.V3_5_30.shortLogs());
             try (Cluster cluster =
-                    Cluster.start(dir, Upstream.V3_5_30, settings, Make.GO, Make.JAVA, Make.JAVA)) {
+                    Cluster.start(
+                            dir,
+                            Upstream.V3_5_30,
+                            settings,
+                            Implementation.GO,
+                            Implementation.JAVA,
+                            Implementation.JAVA)) {
                 load(cluster, random);
                 agree(cluster);
                 for (Node node : cluster.nodes()) {
-                    Make other = node.make() == Make.GO ? Make.JAVA : Make.GO;
+                    Implementation other =
+                            node.implementation() == Implementation.GO
+                                    ? Implementation.JAVA
+                                    : Implementation.GO;
                     String before = agree(cluster);
                     cluster.stop(node);
                     cluster.restart(node, other);
@@ -75,8 +84,8 @@ class MixedV2PeersTest {
                     assertThat(nodes(agree(cluster))).isEqualTo(nodes(before));
                     load(cluster, random);
                 }
-                cluster.join("late-java", Make.JAVA, false);
-                cluster.join("late-go", Make.GO, false);
+                cluster.join("late-java", Implementation.JAVA, false);
+                cluster.join("late-go", Implementation.GO, false);
                 load(cluster, random);
                 agree(cluster);
             }
@@ -87,12 +96,12 @@ class MixedV2PeersTest {
     void aDirectoryOf34KeepsItsKeys() {
         Seeds.run(seed -> {
             Settings settings = Settings.PLAIN.with("--enable-v2", "--snapshot-count=100");
-            try (Cluster cluster = Cluster.start(dir, Upstream.V3_4, settings, Make.GO)) {
+            try (Cluster cluster = Cluster.start(dir, Upstream.V3_4, settings, Implementation.GO)) {
                 load(cluster, new Random(seed), IN_ALL_VERSIONS);
                 String before = agree(cluster);
                 Node node = cluster.nodes().getFirst();
                 cluster.stop(node);
-                cluster.restart(node, Make.JAVA);
+                cluster.restart(node, Implementation.JAVA);
                 assertThat(nodes(agree(cluster))).isEqualTo(nodes(before));
             }
         });

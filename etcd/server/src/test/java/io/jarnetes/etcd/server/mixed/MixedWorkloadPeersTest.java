@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
-import io.jarnetes.etcd.server.mixed.cluster.Make;
+import io.jarnetes.etcd.server.mixed.cluster.Implementation;
 import io.jarnetes.etcd.server.mixed.cluster.Settings;
 import io.jarnetes.etcd.server.mixed.cluster.Upstream;
 import java.nio.file.Path;
@@ -29,26 +29,48 @@ final class MixedWorkloadPeersTest {
                 "clusters",
                 2,
                 Stream.of(
-                        Arguments.of(Upstream.V3_5_30, List.of(Make.GO, Make.JAVA, Make.GO)),
-                        Arguments.of(Upstream.V3_5_16, List.of(Make.JAVA, Make.GO, Make.JAVA)),
-                        Arguments.of(Upstream.V3_6, List.of(Make.GO, Make.JAVA, Make.GO)),
-                        Arguments.of(Upstream.V3_7, List.of(Make.JAVA, Make.GO, Make.JAVA))));
+                        Arguments.of(
+                                Upstream.V3_5_30,
+                                List.of(Implementation.GO, Implementation.JAVA, Implementation.GO)),
+                        Arguments.of(
+                                Upstream.V3_5_16,
+                                List.of(
+                                        Implementation.JAVA,
+                                        Implementation.GO,
+                                        Implementation.JAVA)),
+                        Arguments.of(
+                                Upstream.V3_6,
+                                List.of(Implementation.GO, Implementation.JAVA, Implementation.GO)),
+                        Arguments.of(
+                                Upstream.V3_7,
+                                List.of(
+                                        Implementation.JAVA,
+                                        Implementation.GO,
+                                        Implementation.JAVA))));
     }
 
     @ParameterizedTest(name = "{0}, {1}")
     @MethodSource("clusters")
-    void allMembersReachTheSameState(Upstream upstream, List<Make> makes) {
-        Seeds.run(seed -> run(upstream, makes, seed));
+    void allMembersReachTheSameState(Upstream upstream, List<Implementation> implementations) {
+        Seeds.run(seed -> run(upstream, implementations, seed));
     }
 
-    private void run(Upstream upstream, List<Make> makes, long seed) throws Exception {
+    private void run(Upstream upstream, List<Implementation> implementations, long seed)
+            throws Exception {
         Settings settings =
                 Settings.PLAIN.with(
                         "--bcrypt-cost=4", "--quota-backend-bytes=" + Workload.QUOTA_BYTES);
-        try (Cluster cluster = Cluster.start(dir, upstream, settings, makes.toArray(Make[]::new))) {
+        try (Cluster cluster =
+                Cluster.start(
+                        dir, upstream, settings, implementations.toArray(Implementation[]::new))) {
             Workload workload = new Workload(cluster, seed);
-            for (Make make : List.of(Make.GO, Make.JAVA, Make.GO, Make.JAVA)) {
-                cluster.moveLeader(cluster.any(make));
+            for (Implementation implementation :
+                    List.of(
+                            Implementation.GO,
+                            Implementation.JAVA,
+                            Implementation.GO,
+                            Implementation.JAVA)) {
+                cluster.moveLeader(cluster.any(implementation));
                 workload.run(STEPS);
                 workload.outgrow();
                 workload.run(STEPS_AFTER);

@@ -1,7 +1,7 @@
 package io.jarnetes.etcd.server.mixed;
 
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
-import io.jarnetes.etcd.server.mixed.cluster.Make;
+import io.jarnetes.etcd.server.mixed.cluster.Implementation;
 import io.jarnetes.etcd.server.mixed.cluster.Node;
 import io.jarnetes.etcd.server.mixed.cluster.PeerTls;
 import io.jarnetes.etcd.server.mixed.cluster.Settings;
@@ -21,10 +21,16 @@ final class PeerCertificatesPeersTest {
     void membersWithAutoTlsAreReplaced() throws Exception {
         Settings settings = Settings.PLAIN.withTls(PeerTls.AUTO);
         try (Cluster cluster =
-                Cluster.start(dir, Upstream.V3_5_30, settings, Make.GO, Make.GO, Make.GO)) {
+                Cluster.start(
+                        dir,
+                        Upstream.V3_5_30,
+                        settings,
+                        Implementation.GO,
+                        Implementation.GO,
+                        Implementation.GO)) {
             for (Node node : cluster.nodes()) {
                 cluster.stop(node);
-                cluster.restart(node, Make.JAVA);
+                cluster.restart(node, Implementation.JAVA);
                 cluster.ctl(node).run("put", node.name(), "exchanged");
                 Agreement.await(cluster);
             }
@@ -35,7 +41,13 @@ final class PeerCertificatesPeersTest {
     void certificatesForEnciphermentOnlyWorkBetweenPeers() throws Exception {
         Settings settings = Settings.PLAIN.withTls(PeerTls.enciphering(dir.resolve("pki")));
         try (Cluster cluster =
-                Cluster.start(dir, Upstream.V3_5_30, settings, Make.JAVA, Make.JAVA, Make.GO)) {
+                Cluster.start(
+                        dir,
+                        Upstream.V3_5_30,
+                        settings,
+                        Implementation.JAVA,
+                        Implementation.JAVA,
+                        Implementation.GO)) {
             cluster.ctl().run("put", "a", "b");
             Agreement.await(cluster);
         }

@@ -3,7 +3,7 @@ package io.jarnetes.etcd.server.mixed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
-import io.jarnetes.etcd.server.mixed.cluster.Make;
+import io.jarnetes.etcd.server.mixed.cluster.Implementation;
 import io.jarnetes.etcd.server.mixed.cluster.Node;
 import io.jarnetes.etcd.server.mixed.cluster.Settings;
 import io.jarnetes.etcd.server.mixed.cluster.Upstream;
@@ -25,11 +25,11 @@ final class RollingReplacementPeersTest {
     @Test
     void goMembersAreReplacedAndReturn() {
         Seeds.run(seed -> {
-            try (Cluster cluster = start(Upstream.V3_5_30, Make.GO);
+            try (Cluster cluster = start(Upstream.V3_5_30, Implementation.GO);
                     Load load = new Load(cluster, seed)) {
                 load.awaitProgress();
-                byMembership(cluster, Make.JAVA, load);
-                onTheSameDirectories(cluster, Make.GO, load);
+                byMembership(cluster, Implementation.JAVA, load);
+                onTheSameDirectories(cluster, Implementation.GO, load);
                 load.verify();
                 Agreement.await(cluster);
             }
@@ -40,11 +40,11 @@ final class RollingReplacementPeersTest {
     @Test
     void directoriesOfVersion37AreUsedByBothImplementations() {
         Seeds.run(seed -> {
-            try (Cluster cluster = start(Upstream.V3_7, Make.JAVA);
+            try (Cluster cluster = start(Upstream.V3_7, Implementation.JAVA);
                     Load load = new Load(cluster, seed)) {
                 load.awaitProgress();
-                onTheSameDirectories(cluster, Make.GO, load);
-                onTheSameDirectories(cluster, Make.JAVA, load);
+                onTheSameDirectories(cluster, Implementation.GO, load);
+                onTheSameDirectories(cluster, Implementation.JAVA, load);
                 load.verify();
                 Agreement.await(cluster);
             }
@@ -55,51 +55,53 @@ final class RollingReplacementPeersTest {
     @Test
     void ourMembersAreReplacedAndReturn() {
         Seeds.run(seed -> {
-            try (Cluster cluster = start(Upstream.V3_6, Make.JAVA);
+            try (Cluster cluster = start(Upstream.V3_6, Implementation.JAVA);
                     Load load = new Load(cluster, seed)) {
                 load.awaitProgress();
-                onTheSameDirectories(cluster, Make.GO, load);
-                byMembership(cluster, Make.JAVA, load);
+                onTheSameDirectories(cluster, Implementation.GO, load);
+                byMembership(cluster, Implementation.JAVA, load);
                 load.verify();
                 Agreement.await(cluster);
             }
         });
     }
 
-    private Cluster start(Upstream upstream, Make make) throws IOException {
+    private Cluster start(Upstream upstream, Implementation implementation) throws IOException {
         // The strict check would require all members to be connected for five seconds before each
         // change.
         Settings settings = Settings.PLAIN.with("--strict-reconfig-check=false");
-        return Cluster.start(dir, upstream, settings, make, make, make);
+        return Cluster.start(
+                dir, upstream, settings, implementation, implementation, implementation);
     }
 
-    private static void byMembership(Cluster cluster, Make make, Load load) throws IOException {
+    private static void byMembership(Cluster cluster, Implementation implementation, Load load)
+            throws IOException {
         for (Node old : cluster.nodes()) {
-            Node next = cluster.join("after-" + old.name(), make, true);
+            Node next = cluster.join("after-" + old.name(), implementation, true);
             cluster.promote(next);
             load.awaitProgress();
             cluster.remove(old);
             load.awaitProgress();
         }
-        assertMakes(cluster, make);
+        assertMakes(cluster, implementation);
     }
 
-    private static void onTheSameDirectories(Cluster cluster, Make make, Load load)
-            throws IOException {
+    private static void onTheSameDirectories(
+            Cluster cluster, Implementation implementation, Load load) throws IOException {
         for (Node node : cluster.nodes()) {
             cluster.stop(node);
             load.awaitProgress();
-            cluster.restart(node, make);
+            cluster.restart(node, implementation);
             load.awaitProgress();
         }
-        assertMakes(cluster, make);
+        assertMakes(cluster, implementation);
     }
 
-    private static void assertMakes(Cluster cluster, Make make) {
+    private static void assertMakes(Cluster cluster, Implementation implementation) {
         assertThat(cluster.running()).hasSize(3);
-        assertThat(cluster.running().stream().map(Node::make).distinct().toList())
-                .isEqualTo(List.of(make));
+        assertThat(cluster.running().stream().map(Node::implementation).distinct().toList())
+                .isEqualTo(List.of(implementation));
         // From here on, a member of the new implementation leads.
-        assertThat(cluster.leader().make()).isEqualTo(make);
+        assertThat(cluster.leader().implementation()).isEqualTo(implementation);
     }
 }

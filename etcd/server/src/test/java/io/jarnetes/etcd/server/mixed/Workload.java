@@ -11,7 +11,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.TxnRequest;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
 import io.jarnetes.etcd.server.mixed.cluster.Endpoint;
-import io.jarnetes.etcd.server.mixed.cluster.Make;
+import io.jarnetes.etcd.server.mixed.cluster.Implementation;
 import io.jarnetes.etcd.server.mixed.cluster.Node;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -279,7 +279,9 @@ final class Workload {
             // Upstream's members would get different data from ranges that the user may not read.
             TxnRequest txn = requests.txn();
             TxnRequest asked =
-                    node.make() == Make.GO ? RandomRequests.withoutOuterRanges(txn) : txn;
+                    node.implementation() == Implementation.GO
+                            ? RandomRequests.withoutOuterRanges(txn)
+                            : txn;
             attempt(() -> at.kv().txn(asked));
         }
     }

@@ -26,7 +26,7 @@ final class MutatingWebhooks implements AdmissionPlugin {
     private final Catalog<Webhook> configurations;
     private final RequestMatcher matcher;
     private final Selected selected;
-    private final Call call;
+    private final WebhookCall call;
     private final PatchedObject patches;
     private final Log log;
 
@@ -34,7 +34,7 @@ final class MutatingWebhooks implements AdmissionPlugin {
             Catalog<Webhook> configurations,
             RequestMatcher matcher,
             Selected selected,
-            Call call,
+            WebhookCall call,
             PatchedObject patches,
             Log log) {
         this.configurations = configurations;
@@ -120,7 +120,7 @@ final class MutatingWebhooks implements AdmissionPlugin {
             }
             changed = patches.apply(webhook, request.object(), operations, type);
         } catch (HookException e) {
-            throw Call.failed(webhook, String.valueOf(e.getMessage()));
+            throw WebhookCall.failed(webhook, String.valueOf(e.getMessage()));
         }
         ObjectNode patch = about(webhook);
         patch.set("patch", operations);

@@ -20,10 +20,11 @@ final class ValidatingWebhooks implements AdmissionPlugin {
 
     private final Catalog<Webhook> configurations;
     private final Selected selected;
-    private final Call call;
+    private final WebhookCall call;
     private final Log log;
 
-    ValidatingWebhooks(Catalog<Webhook> configurations, Selected selected, Call call, Log log) {
+    ValidatingWebhooks(
+            Catalog<Webhook> configurations, Selected selected, WebhookCall call, Log log) {
         this.configurations = configurations;
         this.selected = selected;
         this.call = call;

@@ -68,14 +68,14 @@ public final class Webhooks {
                 mutating,
                 matcher,
                 selected,
-                new Call(clients, codec),
+                new WebhookCall(clients, codec),
                 new PatchedObject(codec, defaulting),
                 log);
     }
 
     /** ValidatingAdmissionWebhook. */
     public AdmissionPlugin validating(HookClients clients) {
-        return new ValidatingWebhooks(validating, selected, new Call(clients, codec), log);
+        return new ValidatingWebhooks(validating, selected, new WebhookCall(clients, codec), log);
     }
 
     /** The webhooks that may have to be called for a request. */

@@ -112,7 +112,7 @@ final class CallCost {
     }
 
     private static long allocating(double factor, long size) {
-        return (long) (size * factor) + CALL + Making.LIST_COST;
+        return (long) (size * factor) + CALL + Constructors.LIST_COST;
     }
 
     /** The cost of comparing each element with every other. */

@@ -143,7 +143,7 @@ public final class Planner {
             case "orValue" -> new Alternative(arguments.get(0), arguments.get(1), true);
             default ->
                     function(
-                            new Call(
+                            new FunctionCall(
                                     functions.find(call.function(), overload),
                                     overload,
                                     arguments));
@@ -154,7 +154,7 @@ public final class Planner {
         return Attribute.of(arguments.get(0)).with(new Part(arguments.get(1), optional));
     }
 
-    private static Step function(Call call) {
+    private static Step function(FunctionCall call) {
         if (call.function().name().equals("@in")
                 && call.arguments().get(1) instanceof Step.Constant list) {
             // Searching a list of constants costs only the evaluation of the item.
@@ -173,11 +173,11 @@ public final class Planner {
     }
 
     private Step list(CelExpr.CelList list) {
-        List<Making.Item> items = new ArrayList<>();
+        List<Constructors.Item> items = new ArrayList<>();
         int index = 0;
         for (CelExpr element : list.elements()) {
             boolean optional = list.optionalIndices().contains(index++);
-            items.add(new Making.Item(step(element), optional));
+            items.add(new Constructors.Item(step(element), optional));
         }
         boolean constant =
                 list.optionalIndices().isEmpty()
@@ -186,16 +186,17 @@ public final class Planner {
             return new Step.Constant(
                     items.stream().map(each -> ((Step.Constant) each.value()).value()).toList());
         }
-        return new Making.MakeList(items);
+        return new Constructors.MakeList(items);
     }
 
     private Step map(CelExpr.CelMap map) {
-        List<Making.Entry> entries = new ArrayList<>();
+        List<Constructors.Entry> entries = new ArrayList<>();
         for (CelExpr.CelMap.Entry each : map.entries()) {
             entries.add(
-                    new Making.Entry(step(each.key()), step(each.value()), each.optionalEntry()));
+                    new Constructors.Entry(
+                            step(each.key()), step(each.value()), each.optionalEntry()));
         }
-        Making.MakeMap made = new Making.MakeMap(entries);
+        Constructors.MakeMap made = new Constructors.MakeMap(entries);
         boolean constant =
                 entries.stream()
                         .allMatch(each ->
@@ -212,15 +213,15 @@ public final class Planner {
     }
 
     private Step struct(CelExpr.CelStruct struct) {
-        List<Making.Entry> fields = new ArrayList<>();
+        List<Constructors.Entry> fields = new ArrayList<>();
         for (CelExpr.CelStruct.Entry each : struct.entries()) {
             fields.add(
-                    new Making.Entry(
+                    new Constructors.Entry(
                             new Step.Constant(each.fieldKey()),
                             step(each.value()),
                             each.optionalEntry()));
         }
-        return new Making.MakeStruct(struct.messageName(), fields);
+        return new Constructors.MakeStruct(struct.messageName(), fields);
     }
 
     private Step loop(CelExpr.CelComprehension loop) {

@@ -5,9 +5,9 @@ import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;
+import io.jarnetes.apiserver.server.storage.ObjectWatch;
 import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.storage.WatchEvent;
-import io.jarnetes.apiserver.server.storage.WatchStream;
 import io.jarnetes.kubemodel.Trees;
 import java.time.Duration;
 import java.util.List;
@@ -87,7 +87,7 @@ final class PodLogs {
                         false,
                         null,
                         null);
-        try (WatchStream stream =
+        try (ObjectWatch stream =
                 registry.store("", "pods")
                         .watch(RequestContext.internal(Trees.namespace(tree)), one)) {
             response.onClose(stream::close);

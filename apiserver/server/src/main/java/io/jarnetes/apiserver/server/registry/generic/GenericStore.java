@@ -15,10 +15,10 @@ import io.jarnetes.apiserver.server.registry.UpdateFunction;
 import io.jarnetes.apiserver.server.registry.Updated;
 import io.jarnetes.apiserver.server.storage.Lister;
 import io.jarnetes.apiserver.server.storage.Listing;
+import io.jarnetes.apiserver.server.storage.ObjectWatch;
 import io.jarnetes.apiserver.server.storage.ResourceStorage;
 import io.jarnetes.apiserver.server.storage.Selection;
 import io.jarnetes.apiserver.server.storage.StoredObject;
-import io.jarnetes.apiserver.server.storage.WatchStream;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.apiserver.server.tree.Meta;
 import java.util.ArrayList;
@@ -182,7 +182,7 @@ public final class GenericStore implements Store {
     }
 
     @Override
-    public WatchStream watch(RequestContext context, ListOptions options) {
+    public ObjectWatch watch(RequestContext context, ListOptions options) {
         Selection selection = Selectors.selection(info, storage, scope(context), options);
         long revision = ResourceVersions.watchRevision(options);
         return guard(

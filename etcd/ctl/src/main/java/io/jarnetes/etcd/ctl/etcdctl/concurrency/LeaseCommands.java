@@ -163,9 +163,9 @@ public final class LeaseCommands {
             long id = only(args, "lease keep-alive command needs lease ID as argument");
             // The time-out of the first response, when the lease's time isn't known yet; the same
             // as in upstream's client.
-            Duration patience = session.globals().dialTimeout.get().plusSeconds(1);
+            Duration timeout = session.globals().dialTimeout.get().plusSeconds(1);
             try (Client client = session.client();
-                    LeaseKeeper keeper = new LeaseKeeper(client, id, patience)) {
+                    LeaseKeeper keeper = new LeaseKeeper(client, id, timeout)) {
                 if (once.get()) {
                     session.show(new LeaseReplies.Alive(keeper.once(Deadline.NEVER)));
                     return;

@@ -6,7 +6,7 @@ import io.jarnetes.etcd.ctl.client.ClientException;
 import io.jarnetes.etcd.ctl.command.Command;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.etcdctl.keys.KeyReplies;
-import io.jarnetes.etcd.ctl.etcdctl.session.External;
+import io.jarnetes.etcd.ctl.etcdctl.session.ChildExit;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
@@ -46,8 +46,8 @@ public final class LockCommand {
             throw e;
         }
         if (!command.isEmpty()) {
-            External done =
-                    External.run(
+            ChildExit done =
+                    ChildExit.run(
                             session.tool(),
                             command,
                             Map.of("ETCD_LOCK_KEY", turn.key(), "ETCD_LOCK_REV", "" + revision));

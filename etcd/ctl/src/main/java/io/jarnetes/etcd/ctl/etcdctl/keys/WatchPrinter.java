@@ -4,8 +4,8 @@ import com.google.protobuf.Message;
 import io.jarnetes.etcd.ctl.client.ClientException;
 import io.jarnetes.etcd.ctl.client.Watch;
 import io.jarnetes.etcd.ctl.command.ExitException;
+import io.jarnetes.etcd.ctl.etcdctl.session.ChildExit;
 import io.jarnetes.etcd.ctl.etcdctl.session.Display;
-import io.jarnetes.etcd.ctl.etcdctl.session.External;
 import io.jarnetes.etcd.ctl.etcdctl.session.Fields;
 import io.jarnetes.etcd.ctl.etcdctl.session.Reply;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
@@ -77,7 +77,7 @@ record WatchPrinter(Session session, List<String> command) {
         env.put("ETCD_WATCH_EVENT_TYPE", "\"" + event.getType() + "\"");
         env.put("ETCD_WATCH_KEY", Quote.quote(Bytes.of(event.getKv().getKey())));
         env.put("ETCD_WATCH_VALUE", Quote.quote(Bytes.of(event.getKv().getValue())));
-        String problem = External.run(session.tool(), command, env).problem();
+        String problem = ChildExit.run(session.tool(), command, env).problem();
         if (!problem.isEmpty()) {
             String words =
                     command.stream().map(Quote::quote).collect(Collectors.joining(" ", "[", "]"));

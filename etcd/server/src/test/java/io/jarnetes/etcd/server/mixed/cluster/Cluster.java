@@ -46,15 +46,16 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Starts a new cluster with members m0, m1 and so on, and waits until they serve. */
-    public static Cluster start(Path dir, Upstream upstream, Settings settings, Make... makes)
+    public static Cluster start(
+            Path dir, Upstream upstream, Settings settings, Implementation... implementations)
             throws IOException {
         Cluster cluster = new Cluster(dir, upstream, settings);
         try {
-            for (Make make : makes) {
-                cluster.nodes.add(cluster.place("m" + cluster.nodes.size(), make));
+            for (Implementation implementation : implementations) {
+                cluster.nodes.add(cluster.place("m" + cluster.nodes.size(), implementation));
             }
             for (Node node : cluster.nodes) {
-                cluster.begin(node, node.make(), "new");
+                cluster.begin(node, node.implementation(), "new");
             }
             for (Node node : cluster.nodes) {
                 cluster.awaitServing(node);
@@ -66,25 +67,25 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    private Node place(String name, Make make) {
+    private Node place(String name, Implementation implementation) {
         String scheme = settings.tls() == null ? "http" : "https";
         return new Node(
                 name,
-                make,
+                implementation,
                 dir,
                 "http://127.0.0.1:" + ports.next(),
                 scheme + "://127.0.0.1:" + ports.next());
     }
 
-    private void begin(Node node, Make make, String state) throws IOException {
+    private void begin(Node node, Implementation implementation, String state) throws IOException {
         List<String> flags = flags(node, state);
-        if (make == Make.GO) {
-            node.runs(make, GoMember.start(upstream, flags, node.log()));
+        if (implementation == Implementation.GO) {
+            node.runs(implementation, GoMember.start(upstream, flags, node.log()));
             return;
         }
         flags.add("--cluster-compatibility=" + upstream.compatibility());
         node.runs(
-                make,
+                implementation,
                 settings.processes()
                         ? JavaMember.startProcess(flags, node.log())
                         : JavaMember.start(runtime, flags, node.log()));
@@ -146,11 +147,12 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** The first running member of an implementation. */
-    public Node any(Make make) {
+    public Node any(Implementation implementation) {
         return nodes.stream()
-                .filter(n -> n.make() == make && n.isRunning())
+                .filter(n -> n.implementation() == implementation && n.isRunning())
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("no member of " + make + " runs"));
+                .orElseThrow(() ->
+                        new IllegalStateException("no member of " + implementation + " runs"));
     }
 
     public List<Node> running() {
@@ -196,8 +198,9 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Adds a member and starts it, with no data. */
-    public Node join(String name, Make make, boolean learner) throws IOException {
-        Node node = place(name, make);
+    public Node join(String name, Implementation implementation, boolean learner)
+            throws IOException {
+        Node node = place(name, implementation);
         String[] words =
                 learner
                         ? new String[] {
@@ -211,7 +214,7 @@ public final class Cluster implements AutoCloseable {
                 "all members to know " + node,
                 () -> running().stream().allMatch(n -> knows(n, node)));
         nodes.add(node);
-        begin(node, make, "existing");
+        begin(node, implementation, "existing");
         awaitServing(node);
         return node;
     }
@@ -262,15 +265,15 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Starts a member on its existing directory, possibly with the other implementation. */
-    public void restart(Node node, Make make) throws IOException {
-        begin(node, make, "existing");
+    public void restart(Node node, Implementation implementation) throws IOException {
+        begin(node, implementation, "existing");
         awaitServing(node);
     }
 
     /** Starts all members again on their existing directories. */
     public void restartAll() throws IOException {
         for (Node node : nodes) {
-            begin(node, node.make(), "existing");
+            begin(node, node.implementation(), "existing");
         }
         nodes.forEach(this::awaitServing);
     }
@@ -329,7 +332,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     private void end(Node node) {
-        if (node.make() == Make.GO || settings.processes()) {
+        if (node.implementation() == Implementation.GO || settings.processes()) {
             node.running().kill();
         } else {
             node.running().stop();

@@ -11,12 +11,17 @@ public final class Node {
     private final Path folder;
     private final String clientUrl;
     private final String peerUrl;
-    private Make make;
+    private Implementation implementation;
     private @Nullable Running running;
 
-    Node(String name, Make make, Path folder, String clientUrl, String peerUrl) {
+    Node(
+            String name,
+            Implementation implementation,
+            Path folder,
+            String clientUrl,
+            String peerUrl) {
         this.name = name;
-        this.make = make;
+        this.implementation = implementation;
         this.folder = folder;
         this.clientUrl = clientUrl;
         this.peerUrl = peerUrl;
@@ -26,8 +31,8 @@ public final class Node {
         return name;
     }
 
-    public Make make() {
-        return make;
+    public Implementation implementation() {
+        return implementation;
     }
 
     public Path data() {
@@ -46,8 +51,8 @@ public final class Node {
         return peerUrl;
     }
 
-    void runs(Make whose, Running member) {
-        make = whose;
+    void runs(Implementation whose, Running member) {
+        implementation = whose;
         running = member;
     }
 
@@ -64,6 +69,6 @@ public final class Node {
 
     @Override
     public String toString() {
-        return name + " (" + make + ")";
+        return name + " (" + implementation + ")";
     }
 }

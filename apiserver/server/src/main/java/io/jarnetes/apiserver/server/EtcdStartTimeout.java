@@ -1,0 +1,69 @@
+package io.jarnetes.apiserver.server;
+
+import io.jarnetes.base.Watchdog;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * How long a starting server waits for etcd. A member that accepts connections is on its way: it
+ * may be reading a large database or electing a leader. On an overloaded machine, one that starts
+ * together with this server may not even listen yet. Otherwise the endpoints are probably wrong.
+ */
+final class EtcdStartTimeout {
+
+    private static final Duration WITHOUT_LISTENER = Duration.ofMinutes(1);
+    private static final Duration LONGEST = Duration.ofMinutes(10);
+    private static final int CONNECT_MILLIS = 5_000;
+
+    private final List<String> endpoints;
+    private final InstantSource clock;
+    private final UnaryOperator<Duration> stretch;
+    private final Instant began;
+    private Instant checkedAt;
+
+    /**
+     * @param clock such as {@link Watchdog#clock}
+     * @param stretch fits a limit to the machine's load
+     */
+    EtcdStartTimeout(List<String> endpoints, InstantSource clock, UnaryOperator<Duration> stretch) {
+        this.stretch = stretch;
+        this.endpoints = endpoints;
+        this.clock = clock;
+        this.began = clock.instant();
+        this.checkedAt = began;
+    }
+
+    Duration waited() {
+        return Duration.between(began, clock.instant());
+    }
+
+    /** Whether to give up; tries to connect once a minute. */
+    boolean isOver() {
+        if (waited().compareTo(LONGEST) > 0) {
+            return true;
+        }
+        if (!clock.instant().isAfter(checkedAt.plus(WITHOUT_LISTENER))) {
+            return false;
+        }
+        checkedAt = clock.instant();
+        return waited().compareTo(stretch.apply(WITHOUT_LISTENER)) > 0
+                && endpoints.stream().noneMatch(EtcdStartTimeout::listens);
+    }
+
+    private static boolean listens(String endpoint) {
+        try (Socket socket = new Socket()) {
+            URI url = URI.create(endpoint.contains("://") ? endpoint : "http://" + endpoint);
+            socket.connect(new InetSocketAddress(url.getHost(), url.getPort()), CONNECT_MILLIS);
+            return true;
+        } catch (IOException | IllegalArgumentException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.jarnetes.apiserver.server.admission.webhooks;
+
+import io.jarnetes.apiserver.schema.codec.TreeCodec;
+import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
+import io.jarnetes.apiserver.server.admission.matching.VersionedRequest;
+import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.reviews.HookClient;
+import io.jarnetes.apiserver.server.reviews.HookClients;
+import io.jarnetes.apiserver.server.reviews.HookException;
+import io.jarnetes.apiserver.server.reviews.SimulatedServerException;
+import io.jarnetes.base.GoQuote;
+import io.jarnetes.kubemodel.Trees;
+import java.util.UUID;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Asks one webhook about one request. */
+record WebhookCall(HookClients clients, TreeCodec codec) {
+
+    /**
+     * The webhook's response, which allows the request.
+     *
+     * @param mutating whether it may have a patch
+     * @throws ApiException when the webhook refuses the request, or may not be called for dry runs
+     * @throws HookException when it can't be called, or its response is invalid
+     */
+    ObjectNode ask(Webhook webhook, VersionedRequest request, boolean mutating)
+            throws HookException {
+        AdmissionAttributes attributes = request.attributes();
+        if (attributes.dryRun() && !webhook.allowsDryRun()) {
+            throw ApiException.badRequest(
+                    "admission webhook "
+                            + GoQuote.of(webhook.name())
+                            + " does not support dry run");
+        }
+        ObjectNode response = response(webhook, request, mutating);
+        Trees.map(response, "auditAnnotations")
+                .forEach((key, value) ->
+                        attributes.annotations().accept(webhook.name() + "/" + key, value));
+        Trees.texts(response, "warnings").forEach(attributes.warnings());
+        if (!Trees.flag(response, "allowed")) {
+            throw Denial.of(webhook.name(), response);
+        }
+        return response;
+    }
+
+    private ObjectNode response(Webhook webhook, VersionedRequest request, boolean mutating)
+            throws HookException {
+        AdmissionAttributes attributes = request.attributes();
+        Review review;
+        try {
+            String uid = UUID.randomUUID().toString();
+            review = Review.of(request, webhook.reviewVersions(), uid, codec);
+        } catch (HookException e) {
+            throw failed(webhook, "could not create admission objects: " + e.getMessage());
+        }
+        HookClient client;
+        try {
+            client = clients.of(webhook.client());
+        } catch (HookException e) {
+            throw failed(webhook, "could not get REST client: " + e.getMessage());
+        }
+        ObjectNode answer;
+        try {
+            answer = client.ask(review.kind(), review.body(), webhook.timeout());
+        } catch (HookException e) {
+            if (e.getCause() instanceof SimulatedServerException nobody) {
+                return passedOver(webhook, attributes, String.valueOf(nobody.getMessage()));
+            }
+            throw failed(webhook, "failed to call webhook: " + e.getMessage());
+        }
+        try {
+            return review.response(answer, mutating);
+        } catch (HookException e) {
+            throw failed(webhook, "received invalid webhook response: " + e.getMessage());
+        }
+    }
+
+    /**
+     * Lets a request pass, with a warning, because the webhook's own pods are only simulated. Its
+     * failure policy isn't followed: most operators bring such a webhook, and nobody could create
+     * the objects that it checks.
+     */
+    private static ObjectNode passedOver(
+            Webhook webhook, AdmissionAttributes attributes, String why) {
+        attributes
+                .warnings()
+                .accept("admission webhook " + GoQuote.of(webhook.name()) + " was skipped: " + why);
+        return Trees.object().put("allowed", true);
+    }
+
+    static HookException failed(Webhook webhook, String why) {
+        return new HookException(
+                "failed calling webhook " + GoQuote.of(webhook.name()) + ": " + why);
+    }
+}

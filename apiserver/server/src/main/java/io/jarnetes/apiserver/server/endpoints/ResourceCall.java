@@ -1,0 +1,75 @@
+package io.jarnetes.apiserver.server.endpoints;
+
+import io.jarnetes.apiserver.schema.ResourceDefinition;
+import io.jarnetes.apiserver.server.endpoints.encoding.Encoder;
+import io.jarnetes.apiserver.server.endpoints.encoding.Versions;
+import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
+import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
+import io.jarnetes.apiserver.server.endpoints.request.Query;
+import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
+import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.server.registry.FieldValidation;
+import io.jarnetes.apiserver.server.registry.RequestContext;
+import io.jarnetes.apiserver.server.registry.Store;
+import java.util.List;
+
+/**
+ * One request, with what was found out about it.
+ *
+ * @param definition the resource; its kind is the subresource's if that has its own
+ * @param response for streamed data; whole bodies go to {@code answer}
+ */
+record ResourceCall(
+        ApiRequest request,
+        ResourceDefinition definition,
+        Store store,
+        Versions versions,
+        Encoder encoder,
+        BodyWriter answer,
+        ApiResponse response) {
+
+    RequestInfo info() {
+        return request.info();
+    }
+
+    Query query() {
+        return new Query(request.query());
+    }
+
+    /**
+     * The namespace of the objects; empty for cluster-scoped ones, which include {@code
+     * namespaces}.
+     */
+    String namespace() {
+        return definition.namespaced() ? info().namespace() : "";
+    }
+
+    RequestContext readContext() {
+        return context(false, "", FieldValidation.IGNORE);
+    }
+
+    /**
+     * @param kind of the options, {@code CreateOptions} and the like, for error messages
+     * @param errors found in options that only this kind of write has
+     * @throws io.jarnetes.apiserver.server.errors.ApiException 422 for invalid options
+     */
+    RequestContext writeContext(String kind, List<FieldError> errors) {
+        Query query = query();
+        query.checkWrite(kind, errors);
+        return context(
+                query.dryRun(),
+                query.fieldManager(request.headers().first("User-Agent")),
+                query.fieldValidation());
+    }
+
+    RequestContext context(boolean dryRun, String manager, FieldValidation validation) {
+        return new RequestContext(
+                request.user(),
+                namespace(),
+                dryRun,
+                manager,
+                validation,
+                request.deadline(),
+                answer.warnings());
+    }
+}

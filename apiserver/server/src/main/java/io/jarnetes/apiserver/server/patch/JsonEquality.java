@@ -1,0 +1,19 @@
+package io.jarnetes.apiserver.server.patch;
+
+import tools.jackson.databind.JsonNode;
+
+/** Equality of trees by value: 1 is 1, whatever kind of number node holds it. */
+final class JsonEquality {
+    private JsonEquality() {}
+
+    static boolean equal(JsonNode a, JsonNode b) {
+        return a.equals(JsonEquality::compare, b);
+    }
+
+    private static int compare(JsonNode a, JsonNode b) {
+        if (a.isNumber() && b.isNumber()) {
+            return a.decimalValue().compareTo(b.decimalValue());
+        }
+        return a.equals(b) ? 0 : 1;
+    }
+}

@@ -1,0 +1,27 @@
+package io.jarnetes.apiserver.server.storage;
+
+import java.time.Duration;
+import java.util.List;
+
+/** A running watch. One thread reads it; any thread may close it. */
+public interface ObjectWatch extends AutoCloseable {
+
+    /**
+     * All pending events; if there are none, it waits for the first one.
+     *
+     * @return an empty list after the time-out, or when the watch is closed
+     */
+    List<WatchEvent> next(Duration timeout) throws InterruptedException;
+
+    /**
+     * The last bookmark of a watch. It is empty if the watch didn't ask for bookmarks, or hasn't
+     * delivered its initial events yet.
+     */
+    List<WatchEvent> lastBookmark();
+
+    /** Whether no more events will come; those in the queue can still be read. */
+    boolean ended();
+
+    @Override
+    void close();
+}

@@ -1,0 +1,232 @@
+package io.jarnetes.etcd.client;
+
+import io.grpc.Status;
+import io.jarnetes.etcd.client.WatchListener.Event;
+import io.jarnetes.etcd.client.grpc.Call;
+import io.jarnetes.etcd.proto.etcdserverpb.WatchCreateRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.WatchCreateRequest.FilterType;
+import io.jarnetes.etcd.proto.etcdserverpb.WatchGrpc;
+import io.jarnetes.etcd.proto.etcdserverpb.WatchProgressRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.WatchRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.WatchResponse;
+import io.netty.channel.EventLoop;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One watch, which may need several streams one after the other.
+ *
+ * <p>Invariant: {@code nextRevision} is one more than the last completely delivered revision; a new
+ * stream starts there. All state belongs to {@code loop}, and calls from other threads are passed
+ * on to it.
+ */
+final class ResumingWatch implements WatchClient.Watch {
+    private static final long FIRST_BACKOFF_MILLIS = 20;
+    private static final long MAX_BACKOFF_MILLIS = 1_000;
+    private static final int MAX_DOUBLINGS = 6;
+
+    private final Calls calls;
+    private final WatchOptions options;
+    private final WatchListener listener;
+    private final EventLoop loop;
+    private final List<Event> fragments = new ArrayList<>();
+    private long nextRevision;
+    private int failures;
+    private boolean closed;
+    private boolean progressWanted;
+    private @Nullable Stream stream;
+
+    ResumingWatch(Calls calls, WatchOptions options, WatchListener listener) {
+        this.calls = calls;
+        this.options = options;
+        this.listener = listener;
+        this.loop = calls.endpoints().loop();
+        this.nextRevision = options.startRevision();
+    }
+
+    void start() {
+        loop.execute(() -> run(this::open));
+    }
+
+    private void open() {
+        if (!closed) {
+            fragments.clear();
+            stream = new Stream();
+        }
+    }
+
+    @Override
+    public void requestProgress() {
+        loop.execute(() -> {
+            if (stream != null && stream.created) {
+                stream.sendProgressRequest();
+            } else {
+                progressWanted = true;
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        loop.execute(() -> end(0, null));
+    }
+
+    /**
+     * Closes the watch if the listener fails, and tells the listener. The event loop would only log
+     * the failure, and the listener's owner would wait for events that never come.
+     */
+    private void run(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException | Error e) {
+            end(0, EtcdException.of(e));
+        }
+    }
+
+    private void end(long compactRevision, @Nullable EtcdException reason) {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        if (stream != null) {
+            stream.call.cancel("the watch was closed");
+        }
+        listener.onClosed(compactRevision, reason);
+    }
+
+    private void received(WatchResponse response) {
+        failures = 0;
+        if (response.getCreated() && !response.getCanceled()) {
+            created(response);
+        } else if (response.getCanceled()) {
+            canceled(response);
+        } else if (response.getEventsCount() > 0) {
+            events(response);
+        } else if (!response.getFragment()) {
+            progress(response.getHeader().getRevision());
+        }
+    }
+
+    private void created(WatchResponse response) {
+        long revision = response.getHeader().getRevision();
+        if (nextRevision == 0) {
+            nextRevision = revision + 1;
+        }
+        listener.onCreated(revision);
+        Stream current = stream;
+        if (current != null) {
+            current.created = true;
+            if (progressWanted) {
+                progressWanted = false;
+                current.sendProgressRequest();
+            }
+        }
+    }
+
+    private void canceled(WatchResponse response) {
+        if (response.getCompactRevision() > 0) {
+            end(
+                    response.getCompactRevision(),
+                    new EtcdException(
+                            EtcdException.Code.OUT_OF_RANGE,
+                            "etcdserver: mvcc: required revision has been compacted"));
+        } else {
+            end(
+                    0,
+                    new EtcdException(
+                            EtcdException.Code.UNKNOWN,
+                            "the member canceled the watch: " + response.getCancelReason()));
+        }
+    }
+
+    private void events(WatchResponse response) {
+        for (var event : response.getEventsList()) {
+            fragments.add(
+                    new Event(
+                            event.getType() == io.jarnetes.etcd.proto.mvccpb.Event.EventType.DELETE,
+                            Wire.keyValue(event.getKv()),
+                            event.hasPrevKv() ? Wire.keyValue(event.getPrevKv()) : null));
+        }
+        if (response.getFragment()) {
+            return;
+        }
+        List<Event> whole = List.copyOf(fragments);
+        fragments.clear();
+        nextRevision = whole.getLast().kv().modRevision() + 1;
+        listener.onEvents(response.getHeader().getRevision(), whole);
+    }
+
+    private void progress(long revision) {
+        nextRevision = Math.max(nextRevision, revision + 1);
+        listener.onProgress(revision);
+    }
+
+    private void broken(Status status) {
+        if (closed) {
+            return;
+        }
+        stream = null;
+        if (!calls.mayReopen(status)) {
+            end(0, new EtcdException(status));
+            return;
+        }
+        long backoff = FIRST_BACKOFF_MILLIS << Math.min(failures++, MAX_DOUBLINGS);
+        loop.schedule(
+                () -> run(this::open),
+                Math.min(backoff, MAX_BACKOFF_MILLIS),
+                TimeUnit.MILLISECONDS);
+    }
+
+    private WatchCreateRequest createRequest() {
+        var create =
+                WatchCreateRequest.newBuilder()
+                        .setKey(Wire.bytes(options.key()))
+                        .setRangeEnd(Wire.bytes(options.end()))
+                        .setStartRevision(nextRevision)
+                        .setPrevKv(options.prevKv())
+                        .setProgressNotify(options.progressNotify())
+                        .setFragment(true);
+        if (options.noPut()) {
+            create.addFilters(FilterType.NOPUT);
+        }
+        if (options.noDelete()) {
+            create.addFilters(FilterType.NODELETE);
+        }
+        return create.build();
+    }
+
+    /** One stream; passes everything it receives to the session. */
+    private final class Stream implements Call.Listener<WatchResponse> {
+        private final Call<WatchRequest, WatchResponse> call =
+                calls.endpoints()
+                        .start(
+                                WatchGrpc.getWatchMethod(),
+                                WatchRequest.newBuilder().setCreateRequest(createRequest()).build(),
+                                options.requireLeader()
+                                        ? Call.Options.WITH_LEADER
+                                        : Call.Options.DEFAULT,
+                                this);
+        private boolean created;
+
+        void sendProgressRequest() {
+            call.send(
+                    WatchRequest.newBuilder()
+                            .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                            .build());
+        }
+
+        @Override
+        public void onMessage(WatchResponse response) {
+            if (!closed) {
+                run(() -> received(response));
+            }
+        }
+
+        @Override
+        public void onClose(Status status, boolean sent) {
+            run(() -> broken(status));
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.jarnetes.etcd.ctl.exchange;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The program that runs a server.
+ *
+ * @param version the version of upstream's program, or the one that this project's emulates
+ * @param ours whether it is this project's
+ * @param here whether it runs in this process, and so can't be killed
+ */
+public record ServerProgram(String version, boolean ours, boolean here) {
+    public static ServerProgram ours(String version) {
+        return new ServerProgram(version, true, true);
+    }
+
+    public static ServerProgram theirs(String version) {
+        return new ServerProgram(version, false, false);
+    }
+
+    /** The same program, as a process if it has to be killed. */
+    ServerProgram killable(boolean kill) {
+        return kill ? new ServerProgram(version, ours, false) : this;
+    }
+
+    /** This project's program, emulating the version that matches upstream's. */
+    static ServerProgram oursFor(String theirs) {
+        return ours(isFromGo(theirs) ? theirs : "3.5");
+    }
+
+    /**
+     * Whether upstream's program is built from its Go modules, and is named only by its minor
+     * version.
+     */
+    private static boolean isFromGo(String theirs) {
+        return theirs.equals("3.6") || theirs.equals("3.7");
+    }
+
+    /** One of upstream's programs, such as ("3.5.30", "etcdutl"). */
+    static Path program(String version, String name) {
+        String peers = System.getenv("JARNETES_PEERS");
+        if (peers == null) {
+            throw new IllegalStateException(
+                    "JARNETES_PEERS is not set: hack/test brings upstream's programs and sets it");
+        }
+        Path path = Path.of(peers, "etcd-" + version, "usr", "bin", name);
+        if (!Files.isExecutable(path)) {
+            throw new IllegalStateException(
+                    path
+                            + " is missing: hack/lib/peers brings it"
+                            + (isFromGo(version) ? ", where Go 1.26 or newer is" : ""));
+        }
+        return path;
+    }
+
+    /** The command that starts the server, without its flags. */
+    List<String> command() {
+        if (!ours) {
+            return List.of(program(version, "etcd").toString(), "--logger=zap");
+        }
+        if (here) {
+            return List.of("--cluster-compatibility=" + version);
+        }
+        return List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--enable-native-access=ALL-UNNAMED",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Xmx512m",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "io.jarnetes.etcd.ctl.exchange.EtcdProcess",
+                "--cluster-compatibility=" + version);
+    }
+
+    @Override
+    public String toString() {
+        return ours ? "ours at " + version : version;
+    }
+}

@@ -1,0 +1,230 @@
+package io.jarnetes.etcd.server.tasks;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.LeaseCheckpoint;
+import io.jarnetes.etcd.proto.etcdserverpb.LeaseCheckpointRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.LeaseKeepAliveRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.LeaseKeepAliveResponse;
+import io.jarnetes.etcd.proto.etcdserverpb.LeaseTimeToLiveRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.LeaseTimeToLiveResponse;
+import io.jarnetes.etcd.proto.leasepb.LeaseInternalRequest;
+import io.jarnetes.etcd.proto.leasepb.LeaseInternalResponse;
+import io.jarnetes.etcd.server.apply.ServerError;
+import io.jarnetes.etcd.server.apply.ServerException;
+import io.jarnetes.etcd.server.member.EtcdMember;
+import io.jarnetes.etcd.storage.lease.Lease;
+import io.jarnetes.etcd.storage.lease.LeaseException;
+import io.jarnetes.etcd.storage.lease.Lessor;
+import io.jarnetes.etcd.storage.membership.Member;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Renews leases and reports their remaining time. Only the leader knows that time, so other members
+ * ask it over the peer port ({@code /leases} and {@code /leases/internal}).
+ */
+public final class Leases {
+    private static final String RENEW_PATH = "/leases";
+    private static final String ASK_PATH = "/leases/internal";
+    private static final long RETRY_MILLIS = 50;
+    private static final int NOT_FOUND = 404;
+
+    private final EtcdMember member;
+    private final PeerClient peers;
+
+    public Leases(EtcdMember member, PeerClient peers) {
+        this.member = member;
+        this.peers = peers;
+    }
+
+    /** Renews a lease here or at the leader; completes with its time to live in seconds. */
+    public CompletableFuture<Long> renew(long id) {
+        return retrying(() -> member.isLeader() ? renewHere(id) : renewAtLeader(id));
+    }
+
+    /**
+     * Renews a lease as the leader. A linearizable read first confirms that this member still
+     * leads.
+     */
+    public CompletableFuture<Long> renewHere(long id) {
+        return member.linearizable().thenCompose(v -> renewOrWait(id));
+    }
+
+    /**
+     * Renews a lease. If it has already expired, waits until it is revoked or the leader changes.
+     */
+    private CompletableFuture<Long> renewOrWait(long id) {
+        Lessor lessor = member.stores().lessor();
+        if (lessor.renewNeedsCheckpoint(id)) {
+            // Otherwise the next leader would use the remaining time from the last checkpoint.
+            return checkpoint(member, List.of(new Lessor.Checkpoint(id, 0)))
+                    .thenCompose(v -> renewOrWait(id));
+        }
+        try {
+            return CompletableFuture.completedFuture(lessor.renew(id));
+        } catch (LeaseException e) {
+            if (e.code() != LeaseException.Code.EXPIRED) {
+                throw e;
+            }
+            return lessor.settled(id).thenCompose(v -> renewOrWait(id));
+        }
+    }
+
+    /** Replicates the remaining times of leases to all members. */
+    static CompletableFuture<Message> checkpoint(EtcdMember member, List<Lessor.Checkpoint> left) {
+        LeaseCheckpointRequest.Builder request = LeaseCheckpointRequest.newBuilder();
+        left.forEach(c ->
+                request.addCheckpoints(
+                        LeaseCheckpoint.newBuilder()
+                                .setID(c.id())
+                                .setRemainingTTL(c.remainingTtlSeconds())));
+        return member.proposeAsRoot(InternalRaftRequest.newBuilder().setLeaseCheckpoint(request));
+    }
+
+    private CompletableFuture<Long> renewAtLeader(long id) {
+        byte[] body = LeaseKeepAliveRequest.newBuilder().setID(id).build().toByteArray();
+        return askLeader(RENEW_PATH, body)
+                .thenApply(answer -> {
+                    try {
+                        return LeaseKeepAliveResponse.parseFrom(answer).getTTL();
+                    } catch (InvalidProtocolBufferException e) {
+                        throw new CompletionException(e);
+                    }
+                });
+    }
+
+    /** The remaining time of a lease; fails with NOT_FOUND if there is no such lease. */
+    public CompletableFuture<LeaseTimeToLiveResponse> timeToLive(long id, boolean keys) {
+        return retrying(
+                () -> member.isLeader() ? timeToLiveHere(id, keys) : timeToLiveAtLeader(id, keys));
+    }
+
+    public CompletableFuture<LeaseTimeToLiveResponse> timeToLiveHere(long id, boolean keys) {
+        return member.linearizable().thenApply(v -> lookup(id, keys));
+    }
+
+    private LeaseTimeToLiveResponse lookup(long id, boolean keys) {
+        Lease lease = member.stores().lessor().lookup(id);
+        if (lease == null) {
+            throw ServerError.LEASE_NOT_FOUND.exception();
+        }
+        if (!member.stores().lessor().isPrimary()) {
+            throw ServerError.LEADER_CHANGED.exception();
+        }
+        LeaseTimeToLiveResponse.Builder response =
+                LeaseTimeToLiveResponse.newBuilder()
+                        .setHeader(member.header())
+                        .setID(id)
+                        .setTTL(lease.remainingSeconds())
+                        .setGrantedTTL(lease.ttlSeconds());
+        if (keys) {
+            lease.keys().forEach(key -> response.addKeys(ByteString.copyFrom(key)));
+        }
+        return response.build();
+    }
+
+    private CompletableFuture<LeaseTimeToLiveResponse> timeToLiveAtLeader(long id, boolean keys) {
+        LeaseInternalRequest request =
+                LeaseInternalRequest.newBuilder()
+                        .setLeaseTimeToLiveRequest(
+                                LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(keys))
+                        .build();
+        return askLeader(ASK_PATH, request.toByteArray())
+                .thenApply(answer -> {
+                    try {
+                        return LeaseInternalResponse.parseFrom(answer).getLeaseTimeToLiveResponse();
+                    } catch (InvalidProtocolBufferException e) {
+                        throw new CompletionException(e);
+                    }
+                });
+    }
+
+    private CompletableFuture<byte[]> askLeader(String path, byte[] body) {
+        Member leader = member.stores().cluster().member(member.raft().lead());
+        if (leader == null || leader.peerUrls().isEmpty()) {
+            return CompletableFuture.failedFuture(ServerError.NO_LEADER.exception());
+        }
+        return peers.post(leader.peerUrls().getFirst(), path, body)
+                .thenApply(answer -> {
+                    if (answer.status() == NOT_FOUND) {
+                        throw ServerError.LEASE_NOT_FOUND.exception();
+                    }
+                    if (answer.status() != 200) {
+                        throw ServerError.LEADER_CHANGED.exception();
+                    }
+                    return answer.body();
+                });
+    }
+
+    /** Retries until the request's time-out, because the leader may be changing. */
+    private <T> CompletableFuture<T> retrying(Supplier<CompletableFuture<T>> work) {
+        CompletableFuture<T> future = new CompletableFuture<>();
+        long deadline = System.nanoTime() + member.config().timing().request().toNanos();
+        attempt(work, future, deadline);
+        return future;
+    }
+
+    private <T> void attempt(
+            Supplier<CompletableFuture<T>> work, CompletableFuture<T> future, long deadline) {
+        CompletableFuture<T> attempt;
+        try {
+            attempt = work.get();
+        } catch (RuntimeException e) {
+            attempt = CompletableFuture.failedFuture(e);
+        }
+        attempt.whenComplete((value, failure) -> {
+            if (failure == null) {
+                future.complete(value);
+            } else if (isFinal(failure) || member.isStopped()) {
+                future.completeExceptionally(cause(failure));
+            } else if (System.nanoTime() - deadline >= 0) {
+                boolean leaderless = isError(failure, ServerError.NO_LEADER);
+                future.completeExceptionally(
+                        (leaderless ? ServerError.NO_LEADER : ServerError.TIMEOUT).exception());
+            } else {
+                attemptLater(work, future, deadline);
+            }
+        });
+    }
+
+    private <T> void attemptLater(
+            Supplier<CompletableFuture<T>> work, CompletableFuture<T> future, long deadline) {
+        try {
+            member.runtime()
+                    .loops()
+                    .schedule(
+                            () -> attempt(work, future, deadline),
+                            RETRY_MILLIS,
+                            TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException e) {
+            future.completeExceptionally(ServerError.STOPPED.exception());
+        }
+    }
+
+    private static boolean isFinal(Throwable failure) {
+        return (cause(failure) instanceof LeaseException e
+                        && e.code() != LeaseException.Code.NOT_PRIMARY)
+                || isError(failure, ServerError.LEASE_NOT_FOUND)
+                || isError(failure, ServerError.STOPPED);
+    }
+
+    private static boolean isError(Throwable failure, ServerError error) {
+        return cause(failure) instanceof ServerException e && e.error() == error;
+    }
+
+    private static Throwable cause(Throwable failure) {
+        @Nullable Throwable cause = failure;
+        while (cause instanceof CompletionException && cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return cause == null ? failure : cause;
+    }
+}

@@ -1,0 +1,201 @@
+package io.jarnetes.etcd.server.tasks;
+
+import io.jarnetes.etcd.raft.message.Ids;
+import io.jarnetes.etcd.server.boot.RemoteCluster;
+import io.jarnetes.etcd.server.config.BootException;
+import io.jarnetes.etcd.server.net.PeerHttpClient;
+import io.jarnetes.etcd.storage.membership.Member;
+import io.jarnetes.etcd.storage.membership.MemberJson;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Sends small requests to other members over the peer port. */
+public final class PeerClient implements RemoteCluster {
+    private static final int TIMEOUT_MILLIS = 5_000;
+    private static final int BOOT_TIMEOUT_MILLIS = 2_000;
+    private static final int JOIN_TIMEOUT_MILLIS = 60_000;
+    private static final int OK = 200;
+
+    private final PeerHttpClient http;
+    private final JsonMapper json = JsonMapper.builder().build();
+
+    public PeerClient(PeerHttpClient http) {
+        this.http = http;
+    }
+
+    CompletableFuture<PeerHttpClient.Response> get(String url, String path) {
+        return http.request("GET", URI.create(url + path), Map.of(), new byte[0], TIMEOUT_MILLIS);
+    }
+
+    CompletableFuture<PeerHttpClient.Response> post(String url, String path, byte[] body) {
+        return http.request(
+                "POST",
+                URI.create(url + path),
+                Map.of("Content-Type", "application/protobuf"),
+                body,
+                TIMEOUT_MILLIS);
+    }
+
+    /** Asks a member for its versions at each of its URLs; null if none answers. */
+    CompletableFuture<@Nullable Versions> version(Member member) {
+        return version(member.peerUrls(), 0);
+    }
+
+    private CompletableFuture<@Nullable Versions> version(List<String> urls, int from) {
+        if (from >= urls.size()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return get(urls.get(from), "/version")
+                .handle((answer, failure) -> failure == null ? parseVersions(answer) : null)
+                .thenCompose(found ->
+                        found != null
+                                ? CompletableFuture.<@Nullable Versions>completedFuture(found)
+                                : version(urls, from + 1));
+    }
+
+    private @Nullable Versions parseVersions(PeerHttpClient.Response answer) {
+        if (answer.status() != OK) {
+            return null;
+        }
+        JsonNode tree = json.readTree(answer.body());
+        return new Versions(
+                tree.path("etcdcluster").asString(""), tree.path("etcdserver").asString(""));
+    }
+
+    /**
+     * A member's answer to a request for its hash.
+     *
+     * @param failure why there is no hash; null if there is one
+     */
+    record PeerHash(
+            long id, long revision, long compactRevision, int hash, @Nullable String failure) {
+        boolean answered() {
+            return failure == null;
+        }
+    }
+
+    /** The hash of a member's data up to a revision; never fails. */
+    CompletableFuture<PeerHash> hash(Member member, long clusterId, long revision) {
+        byte[] body = ("{\"revision\":" + revision + "}").getBytes(StandardCharsets.UTF_8);
+        Map<String, String> headers =
+                Map.of("Content-Type", "application/json", "X-Etcd-Cluster-ID", Ids.hex(clusterId));
+        URI url = URI.create(member.peerUrls().getFirst() + "/members/hashkv");
+        return http.request("GET", url, headers, body, TIMEOUT_MILLIS)
+                .handle((answer, failure) ->
+                        failure == null
+                                ? hash(member.id(), answer)
+                                : new PeerHash(member.id(), 0, 0, 0, failure.toString()));
+    }
+
+    private PeerHash hash(long id, PeerHttpClient.Response answer) {
+        if (answer.status() != OK) {
+            return new PeerHash(id, 0, 0, 0, answer.text().strip());
+        }
+        JsonNode tree = json.readTree(answer.body());
+        return new PeerHash(
+                id,
+                tree.path("header").path("revision").asLong(0),
+                tree.path("compact_revision").asLong(0),
+                (int) tree.path("hash").asLong(0),
+                null);
+    }
+
+    // Used at boot, on a thread that may wait
+
+    @Override
+    public @Nullable Found find(List<String> peerUrls) {
+        List<CompletableFuture<PeerHttpClient.Response>> answers =
+                peerUrls.stream().map(url -> get(url, "/members")).toList();
+        for (var answer : answers) {
+            PeerHttpClient.Response response = await(answer);
+            if (response != null && response.status() == OK) {
+                return found(response);
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public @Nullable Found findPatiently(List<String> peerUrls) {
+        CompletableFuture<PeerHttpClient.@Nullable Response> first = new CompletableFuture<>();
+        List<String> late = new CopyOnWriteArrayList<>();
+        List<CompletableFuture<?>> all = new ArrayList<>();
+        for (String url : peerUrls) {
+            all.add(
+                    http.request(
+                                    "GET",
+                                    URI.create(url + "/members"),
+                                    Map.of(),
+                                    new byte[0],
+                                    JOIN_TIMEOUT_MILLIS)
+                            .whenComplete((response, failure) -> {
+                                if (failure == null && response.status() == OK) {
+                                    first.complete(response);
+                                } else if (timedOut(failure)) {
+                                    late.add(url);
+                                }
+                            }));
+        }
+        CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
+                .whenComplete((done, failure) -> first.complete(null));
+        PeerHttpClient.Response response = first.join();
+        if (response == null && !late.isEmpty()) {
+            throw new BootException(
+                    "cannot fetch cluster info from peer urls: time ran out after "
+                            + JOIN_TIMEOUT_MILLIS / 1000
+                            + " s without an answer from "
+                            + String.join(", ", late));
+        }
+        return response == null ? null : found(response);
+    }
+
+    private static boolean timedOut(@Nullable Throwable failure) {
+        return failure != null
+                && (failure instanceof SocketTimeoutException || timedOut(failure.getCause()));
+    }
+
+    private Found found(PeerHttpClient.Response response) {
+        String id = response.headers().get("X-Etcd-Cluster-ID", "0");
+        List<Member> members = new ArrayList<>();
+        for (JsonNode node : json.readTree(response.body())) {
+            members.add(MemberJson.decode(node.toString().getBytes(StandardCharsets.UTF_8)));
+        }
+        return new Found(Long.parseUnsignedLong(id, 16), members);
+    }
+
+    @Override
+    public List<Versions> versions(List<String> peerUrls) {
+        List<Versions> versions = new ArrayList<>();
+        for (String url : peerUrls) {
+            PeerHttpClient.Response response = await(get(url, "/version"));
+            Versions found = response == null ? null : parseVersions(response);
+            if (found != null) {
+                versions.add(found);
+            }
+        }
+        return versions;
+    }
+
+    private static <T> @Nullable T await(CompletableFuture<T> future) {
+        try {
+            return future.get(BOOT_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            return null;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return null;
+        }
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Time limits that also fit a slow or busy machine. Each {@link
+ * io.jarnetes.launcher.timeout.ProgressTimeout} belongs to the one thread that waits.
+ */
+@NullMarked
+package io.jarnetes.launcher.timeout;
+
+import org.jspecify.annotations.NullMarked;
