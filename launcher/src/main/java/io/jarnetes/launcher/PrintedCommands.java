@@ -13,17 +13,19 @@ import java.util.List;
 /**
  * The output of {@code up --print-commands}: the command lines that start the same control plane as
  * separate processes. Printing them neither writes nor starts anything.
+ *
+ * @param commands for standard output, which scripts split into lines and words
+ * @param notes name the flags that only our programs have. They are for standard error, and are
+ *     comments, so that a shell accepts all that is copied from a terminal
  */
-final class PrintedCommands {
-
-    private PrintedCommands() {}
+record PrintedCommands(List<String> commands, List<String> notes) {
 
     /**
      * One command line for each component, in the order in which they depend on each other. If
      * their certificates don't exist yet, or don't fit the addresses, the command that corrects
      * this comes first.
      */
-    static List<String> of(UpOptions options, Remembered remembered, CommandName command) {
+    static PrintedCommands of(UpOptions options, Remembered remembered, CommandName command) {
         Ports ports = Ports.plan(options, remembered.peerPorts());
         String identity =
                 remembered.identity().isEmpty()
@@ -42,10 +44,14 @@ final class PrintedCommands {
             printed.add(
                     line(command, "pki", pki(credentials, lines, "renew", lines.pki().toString())));
         }
+        List<String> notes = new ArrayList<>();
         for (CommandLines.Line line : lines.all()) {
             printed.add(line(command, line.program(), line.args()));
+            for (String flag : line.ownFlags()) {
+                notes.add("# only in Jarnetes: " + line.program() + " " + flag);
+            }
         }
-        return printed;
+        return new PrintedCommands(printed, notes);
     }
 
     private static List<String> pki(Credentials credentials, CommandLines lines, String... first) {

@@ -92,7 +92,8 @@ final class UpCommand extends OwnCommand {
                     "print-commands",
                     false,
                     "Print the command line of every component, to start each in a process of its"
-                            + " own, and do nothing else.");
+                            + " own, and do nothing else. Flags that upstream lacks are named on"
+                            + " standard error.");
     private final Flag<Integer> verbosity =
             flags.number("v", 0, 0, Integer.MAX_VALUE, "Verbosity of the logs.");
 
@@ -123,8 +124,11 @@ final class UpCommand extends OwnCommand {
             boolean runs = DirectoryLock.isHeld(dir);
             UpOptions options =
                     options(dir, runs ? remembered.lastStart() : usual(remembered, dir), runs);
-            PrintedCommands.of(options, remembered, CommandName.of(invocation.env()))
-                    .forEach(invocation.out()::println);
+            PrintedCommands printed =
+                    PrintedCommands.of(options, remembered, CommandName.of(invocation.env()));
+            printed.commands().forEach(invocation.out()::println);
+            invocation.out().flush();
+            printed.notes().forEach(invocation.err()::println);
             return 0;
         }
         UpOptions options = options(dir, usual(remembered, dir), false);

@@ -177,7 +177,10 @@ class LifeCycleTest {
         }
         assertThat(dir.resolve("data")).doesNotExist();
         List<List<String>> commands =
-                printed.lines().map(line -> List.of(line.split(" "))).toList();
+                printed.lines()
+                        .filter(line -> !line.startsWith("#"))
+                        .map(line -> List.of(line.split(" ")))
+                        .toList();
         try (Jar pki = jarnetes(commands.getFirst())) {
             assertThat(pki.await(60)).as(pki.output()).isZero();
         }

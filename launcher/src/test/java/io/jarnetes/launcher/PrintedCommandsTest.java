@@ -1,14 +1,19 @@
 package io.jarnetes.launcher;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.Invocation;
 import io.jarnetes.base.TestPorts;
 import io.jarnetes.launcher.directory.DataDirectory;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,15 +22,32 @@ class PrintedCommandsTest {
 
     @TempDir Path dir;
 
+    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+
     private List<String> printed(Path data, String... more) throws Exception {
         String[] words = new String[more.length + 2];
         words[0] = "--print-commands";
         words[1] = "--data-dir=" + data;
         System.arraycopy(more, 0, words, 2, more.length);
-        Commands.Result result =
-                Commands.run(new UpCommand(), Map.of("JARNETES_COMMAND", "hack/run"), words);
-        assertThat(result.status()).isZero();
-        return result.output().lines().toList();
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Invocation invocation =
+                new Invocation(
+                        List.of(words),
+                        Map.of("JARNETES_COMMAND", "hack/run"),
+                        new PrintStream(out, true, UTF_8),
+                        new PrintStream(err, true, UTF_8),
+                        new CompletableFuture<>());
+        assertThat(new UpCommand().run(invocation)).isZero();
+        return out.toString(UTF_8).lines().toList();
+    }
+
+    @Test
+    void ourOwnFlagsAreNamedOnStandardErrorOnly() throws Exception {
+        assertThat(printed(dir.resolve("data"))).noneMatch(line -> line.contains("#"));
+        assertThat(err.toString(UTF_8).lines())
+                .containsExactly(
+                        "# only in Jarnetes: kube-controller-manager --leader-elect-identity",
+                        "# only in Jarnetes: kube-scheduler --leader-elect-identity");
     }
 
     @Test

@@ -19,6 +19,9 @@ import java.util.stream.IntStream;
 public final class CommandLines {
 
     private static final String SERVICE_RANGE = "--service-cluster-ip-range=10.0.0.0/24";
+    private static final String PLAIN_LOOPBACK = "--permit-plain-loopback";
+    private static final String IDENTITY = "--leader-elect-identity";
+    private static final List<String> OWN_FLAGS = List.of(PLAIN_LOOPBACK, IDENTITY);
 
     private final UpOptions options;
     private final BindAddress bind;
@@ -42,6 +45,14 @@ public final class CommandLines {
 
         Line(String component, String program, List<String> args) {
             this(component, program, args, Map.of());
+        }
+
+        /** The names of the flags that upstream's program of the same name would refuse. */
+        public List<String> ownFlags() {
+            return args.stream()
+                    .map(arg -> arg.split("=", 2)[0])
+                    .filter(OWN_FLAGS::contains)
+                    .toList();
         }
     }
 
@@ -153,7 +164,7 @@ public final class CommandLines {
         args.add("--client-ca-file=" + file("ca.crt"));
         if (options.temporary()) {
             // A new JVM's first TLS handshake would delay its first test.
-            args.add("--permit-plain-loopback");
+            args.add(PLAIN_LOOPBACK);
             args.add("--token-auth-file=" + file("tokens.csv"));
         }
         args.add("--tls-cert-file=" + file("kube-api-server.crt"));
@@ -181,7 +192,7 @@ public final class CommandLines {
                 "--cluster-name=kubernetes",
                 "--cluster-cidr=10.200.0.0/16",
                 SERVICE_RANGE,
-                "--leader-elect-identity=" + identity,
+                IDENTITY + "=" + identity,
                 "--v=" + options.verbosity());
     }
 
@@ -190,7 +201,7 @@ public final class CommandLines {
                 "--kubeconfig=" + file("kube-scheduler.kubeconfig"),
                 "--bind-address=127.0.0.1",
                 "--secure-port=" + ports.scheduler(),
-                "--leader-elect-identity=" + identity,
+                IDENTITY + "=" + identity,
                 "--v=" + options.verbosity());
     }
 

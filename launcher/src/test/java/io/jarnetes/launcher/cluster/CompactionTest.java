@@ -124,7 +124,7 @@ class CompactionTest {
                         "--print-commands");
         try (Jar jar = Jar.start(dir, up)) {
             assertThat(jar.await(60)).as(jar.output()).isZero();
-            return jar.output().lines().toList();
+            return jar.output().lines().filter(line -> !line.startsWith("#")).toList();
         }
     }
 }
