@@ -1,10 +1,13 @@
 package io.jarnetes.bench;
 
-import io.jarnetes.bench.measure.Figures;
-import io.jarnetes.bench.measure.Make;
+import io.jarnetes.bench.measure.Contender;
+import io.jarnetes.bench.measure.Programs;
+import io.jarnetes.bench.measure.Run;
 import io.jarnetes.bench.measure.Sample;
-import io.netty.channel.EventLoopGroup;
+import io.jarnetes.bench.report.Figures;
+import io.jarnetes.bench.report.Section;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -13,16 +16,7 @@ import java.util.concurrent.TimeUnit;
  * {@code hack/bench cluster}: measures clusters of one and of three members from a client's view.
  */
 final class ClusterBench {
-    private static final int ROUNDS = 5;
-    private static final long RAMP_MILLIS = 300;
-    private static final long MEASURE_MILLIS = 1_500;
-    private static final long WARM_MILLIS = 8_000;
-
-    /** Both sides handle this many puts before memory is measured. */
-    private static final long EQUAL_PUTS = 150_000;
-
     private static final int WATCHERS = 100;
-    private static final List<String> PARTS = List.of("one", "reads", "three", "together", "fail");
 
     /**
      * Both sides get etcd 3.5's snapshot count: by default ours keeps fewer entries, and so needs
@@ -31,172 +25,193 @@ final class ClusterBench {
     private static final List<String> FLAGS =
             List.of("--quota-backend-bytes=8589934592", "--snapshot-count=100000");
 
-    private final Figures figures;
-    private final Path work;
-    private final EventLoopGroup loops;
-    private final Make ours;
-    private final Make theirs;
-    private final Make together;
+    private final Run run;
+    private final Contender ours;
+    private final Contender theirs;
+    private final int rounds;
+    private final int rampMillis;
+    private final int measureMillis;
+    private final int puts;
+    private final String method;
 
-    ClusterBench(
-            Figures figures,
-            Path work,
-            EventLoopGroup loops,
-            Make ours,
-            Make theirs,
-            Make together) {
-        this.figures = figures;
-        this.work = work;
-        this.loops = loops;
-        this.ours = ours;
-        this.theirs = theirs;
-        this.together = together;
+    ClusterBench(Run run) throws IOException, InterruptedException {
+        this.run = run;
+        ours = run.programs().ours("etcd");
+        theirs = run.programs().theirs("etcd");
+        rounds = run.rounds(5, 3);
+        rampMillis = run.size(300, 200, 0);
+        measureMillis = run.size(1_500, 600, 200);
+        puts = run.size(150_000, 150_000, 500);
+        method =
+                """
+                Each side first gets %,d puts of 256 bytes, after which its memory is measured.
+                The number in a name is that of the clients. Rounds: %d of %,d ms, in turn.
+                """
+                        .formatted(puts, rounds, measureMillis);
     }
 
-    /**
-     * @param chosen the parts to run; empty for all
-     */
-    void run(List<String> chosen) throws IOException, InterruptedException {
-        for (String part : chosen.isEmpty() ? PARTS : chosen) {
-            switch (part) {
-                case "one" -> pair(1, "cluster.one", this::writes);
-                case "reads" -> pair(1, "cluster.one", this::reads);
-                case "three" -> pair(3, "cluster.three", this::three);
-                case "together" -> together();
-                case "fail" ->
-                        pair(
-                                3,
-                                "cluster",
-                                (prefix, a, b) -> new Failover(figures, loops).run(prefix, a, b));
-                default ->
-                        throw new IllegalArgumentException(
-                                "unknown part " + part + "; the parts are " + PARTS);
+    void run() throws IOException, InterruptedException {
+        if (run.wants(Section.WRITES, Section.READS)) {
+            try (Fleet a = start(ours, 1);
+                    Fleet b = start(theirs, 1)) {
+                Side our = fill(a, true);
+                Side their = fill(b, false);
+                run.measure(
+                        Section.WRITES,
+                        theirs.name(),
+                        method,
+                        figures -> writes(new Pair(figures, "cluster.one", our, their)));
+                run.measure(
+                        Section.READS,
+                        theirs.name(),
+                        method,
+                        figures -> reads(new Pair(figures, "cluster.one", our, their)));
             }
         }
-    }
-
-    /** Measures two clusters that run at the same time. */
-    private interface Measurement {
-        void run(String prefix, Fleet a, Fleet b) throws IOException, InterruptedException;
-    }
-
-    private void pair(int members, String prefix, Measurement measurement)
-            throws IOException, InterruptedException {
-        Path folder = work.resolve(prefix);
-        try (Fleet a = Fleet.start(ours, folder.resolve("ours"), members, loops, FLAGS);
-                Fleet b = Fleet.start(theirs, folder.resolve("theirs"), members, loops, FLAGS)) {
-            measurement.run(prefix, a, b);
+        if (run.wants(Section.TOGETHER, Section.THREE)) {
+            try (Fleet b = start(theirs, 3)) {
+                Side their = fill(b, false);
+                run.measure(
+                        Section.TOGETHER,
+                        theirs.name(),
+                        method + "Upstream has three processes.",
+                        figures -> together(figures, their));
+                run.measure(Section.THREE, theirs.name(), method, figures -> three(figures, their));
+            }
         }
-        Main.delete(folder);
+        failover();
     }
 
-    private void writes(String prefix, Fleet a, Fleet b) throws InterruptedException {
-        memory(prefix, a, b);
-        warm(a, b, Workload.put(), 10);
-        rounds(prefix + ".put", Workload.put(), 1, 1, a, b);
-        rounds(prefix + ".put", Workload.put(), 100, 10, a, b);
-        rounds(prefix + ".put", Workload.put(), 1000, 10, a, b);
-        rounds(prefix + ".txn", Workload.txn(), 100, 10, a, b);
-        rounds(prefix + ".lease", Workload.lease(), 100, 10, a, b);
+    private Fleet start(Contender contender, int members) throws IOException, InterruptedException {
+        Path folder = Files.createTempDirectory(run.work(), "members");
+        return Fleet.start(contender, folder, members, run.loops(), FLAGS);
     }
 
-    private void reads(String prefix, Fleet a, Fleet b) throws InterruptedException {
-        load(a, b, Workload.put(), EQUAL_PUTS);
-        warm(a, b, Workload.get(false), 10);
-        rounds(prefix + ".get", Workload.get(false), 1, 1, a, b);
-        rounds(prefix + ".get", Workload.get(false), 100, 10, a, b);
-        rounds(prefix + ".get", Workload.get(false), 1000, 10, a, b);
-        rounds(prefix + ".serializable", Workload.get(true), 100, 10, a, b);
-        rounds(prefix + ".serializable", Workload.get(true), 1000, 10, a, b);
-        for (int round = 0; round < ROUNDS; round++) {
-            watch(prefix + ".watch." + WATCHERS, a, true);
-            watch(prefix + ".watch." + WATCHERS, b, false);
+    /** A cluster, with its memory after the puts that every cluster gets. */
+    private record Side(Fleet fleet, boolean our, double rssMib) {}
+
+    private Side fill(Fleet fleet, boolean our) throws InterruptedException {
+        try (Connections connections = fleet.connect(12)) {
+            Load.run(Workload.put(), connections, 100, puts);
         }
+        return new Side(fleet, our, fleet.rssMib());
     }
 
-    private void three(String prefix, Fleet a, Fleet b) throws InterruptedException {
-        memory(prefix, a, b);
-        warm(a, b, Workload.put(), 12);
-        rounds(prefix + ".put", Workload.put(), 1, 1, a, b);
-        rounds(prefix + ".put", Workload.put(), 100, 12, a, b);
-        rounds(prefix + ".put", Workload.put(), 1000, 12, a, b);
-        rounds(prefix + ".get", Workload.get(false), 100, 12, a, b);
-        rounds(prefix + ".serializable", Workload.get(true), 100, 12, a, b);
+    private void writes(Pair pair) throws InterruptedException {
+        pair.memory();
+        pair.compare("put", Workload.put(), 1, 100, 1000);
+        pair.compare("txn", Workload.txn(), 100);
+        pair.compare("lease", Workload.lease(), 100);
+    }
+
+    private void reads(Pair pair) throws InterruptedException {
+        pair.compare("get", Workload.get(false), 1, 100, 1000);
+        pair.compare("serializable", Workload.get(true), 100, 1000);
+        pair.watch();
     }
 
     /** Compares three members in one JVM, as in {@code up}, with three processes. */
-    private void together() throws IOException, InterruptedException {
-        String prefix = "cluster.together";
-        Path folder = work.resolve(prefix);
-        try (Fleet a = Fleet.startTogether(together, folder.resolve("ours"), 3, loops, FLAGS);
-                Fleet b = Fleet.start(theirs, folder.resolve("theirs"), 3, loops, FLAGS)) {
-            memory(prefix, a, b);
-            warm(a, b, Workload.put(), 12);
-            rounds(prefix + ".put", Workload.put(), 100, 12, a, b);
-            rounds(prefix + ".put", Workload.put(), 1000, 12, a, b);
+    private void together(Figures figures, Side their) throws IOException, InterruptedException {
+        Programs programs = run.programs();
+        Contender members =
+                new Contender(
+                        "Jarnetes, one JVM",
+                        programs.running(programs.javaFor("etcd"), programs.jar(), Members.class));
+        try (Fleet a =
+                Fleet.startTogether(
+                        members, run.work().resolve("together"), 3, run.loops(), FLAGS)) {
+            Pair pair = new Pair(figures, "cluster.together", fill(a, true), their);
+            pair.memory();
+            pair.compare("put", Workload.put(), 100, 1000);
         }
-        Main.delete(folder);
     }
 
-    private void memory(String prefix, Fleet a, Fleet b) throws InterruptedException {
-        load(a, b, Workload.put(), EQUAL_PUTS);
-        figures.add(prefix + ".rss", "MiB", true, a.rssMib());
-        figures.add(prefix + ".rss", "MiB", false, b.rssMib());
+    private void three(Figures figures, Side their) throws IOException, InterruptedException {
+        try (Fleet a = start(ours, 3)) {
+            Pair pair = new Pair(figures, "cluster.three", fill(a, true), their);
+            pair.memory();
+            pair.compare("put", Workload.put(), 1, 100, 1000);
+            pair.compare("get", Workload.get(false), 100);
+            pair.compare("serializable", Workload.get(true), 100);
+        }
     }
 
-    /** Runs the same number of operations on both. */
-    private static void load(Fleet a, Fleet b, Workload workload, long operations)
-            throws InterruptedException {
-        for (Fleet fleet : List.of(a, b)) {
-            try (Connections connections = fleet.connect(12)) {
-                Load.run(workload, connections, 100, operations);
+    /** Uses new clusters, because a killed member of a filled one takes long to come back. */
+    private void failover() throws IOException, InterruptedException {
+        int kills = run.rounds(7, 3);
+        run.measure(
+                Section.FAILOVER,
+                theirs.name(),
+                "From `kill -9` of the leader to the next put. Rounds: " + kills + ".",
+                figures -> {
+                    try (Fleet a = start(ours, 3);
+                            Fleet b = start(theirs, 3)) {
+                        new Failover(figures, run.loops()).run(kills, a, b);
+                    }
+                });
+    }
+
+    /** Two clusters that run at the same time, and get the load in turn. */
+    private final class Pair {
+        private final Figures figures;
+        private final String prefix;
+        private final List<Side> sides;
+
+        Pair(Figures figures, String prefix, Side our, Side their) {
+            this.figures = figures;
+            this.prefix = prefix;
+            this.sides = List.of(our, their);
+        }
+
+        void memory() {
+            sides.forEach(side -> figures.add(prefix + ".rss", "MiB", side.our, side.rssMib));
+        }
+
+        void compare(String operation, Workload workload, int... clientCounts)
+                throws InterruptedException {
+            // Filling has already warmed up the compilers for puts.
+            if (!operation.equals("put")) {
+                for (Side side : sides) {
+                    sample(workload, 100, side.fleet, run.size(4_000, 1_000, 200));
+                }
+            }
+            for (int clients : clientCounts) {
+                String name = prefix + "." + operation + "." + clients;
+                for (int round = 0; round < rounds; round++) {
+                    for (Side side : sides) {
+                        Sample sample = sample(workload, clients, side.fleet, measureMillis);
+                        figures.add(name + ".rate", "/s", side.our, sample.rate());
+                        figures.add(name + ".p50", "ms", side.our, sample.p50());
+                        figures.add(name + ".p99", "ms", side.our, sample.p99());
+                        figures.add(name + ".cpu", "µs per operation", side.our, sample.cpu());
+                    }
+                }
+            }
+        }
+
+        void watch() throws InterruptedException {
+            String name = prefix + ".watch." + WATCHERS;
+            for (int round = 0; round < rounds; round++) {
+                for (Side side : sides) {
+                    try (Connections all = side.fleet.connect(10);
+                            WatchLoad load = WatchLoad.start(all, WATCHERS)) {
+                        TimeUnit.MILLISECONDS.sleep(rampMillis);
+                        Sample sample = load.measure(measureMillis, side.fleet::cpuMicros);
+                        figures.add(name + ".rate", "events/s", side.our, sample.rate());
+                        figures.add(name + ".cpu", "µs per event", side.our, sample.cpu());
+                    }
+                }
             }
         }
     }
 
-    private static void warm(Fleet a, Fleet b, Workload workload, int connections)
+    private Sample sample(Workload workload, int clients, Fleet fleet, int millis)
             throws InterruptedException {
-        for (Fleet fleet : List.of(a, b)) {
-            try (Connections all = fleet.connect(connections);
-                    Load load = Load.start(workload, all, 100)) {
-                load.measure(WARM_MILLIS, fleet::cpuMicros);
-            }
-        }
-    }
-
-    private void rounds(
-            String prefix, Workload workload, int clients, int connections, Fleet a, Fleet b)
-            throws InterruptedException {
-        String name = prefix + "." + clients;
-        for (int round = 0; round < ROUNDS; round++) {
-            note(name, true, sample(workload, clients, connections, a));
-            note(name, false, sample(workload, clients, connections, b));
-        }
-    }
-
-    private static Sample sample(Workload workload, int clients, int connections, Fleet fleet)
-            throws InterruptedException {
+        int connections = Math.min(clients, fleet.ports().size() == 1 ? 10 : 12);
         try (Connections all = fleet.connect(connections);
                 Load load = Load.start(workload, all, clients)) {
-            TimeUnit.MILLISECONDS.sleep(RAMP_MILLIS);
-            return load.measure(MEASURE_MILLIS, fleet::cpuMicros);
-        }
-    }
-
-    private void note(String name, boolean our, Sample sample) {
-        figures.add(name + ".rate", "/s", our, sample.rate());
-        figures.add(name + ".p50", "ms", our, sample.p50());
-        figures.add(name + ".p99", "ms", our, sample.p99());
-        figures.add(name + ".cpu", "µs per operation", our, sample.cpu());
-    }
-
-    private void watch(String name, Fleet fleet, boolean our) throws InterruptedException {
-        try (Connections all = fleet.connect(10);
-                WatchLoad load = WatchLoad.start(all, WATCHERS)) {
-            TimeUnit.MILLISECONDS.sleep(RAMP_MILLIS);
-            Sample sample = load.measure(MEASURE_MILLIS, fleet::cpuMicros);
-            figures.add(name + ".rate", "events/s", our, sample.rate());
-            figures.add(name + ".cpu", "µs per event", our, sample.cpu());
+            TimeUnit.MILLISECONDS.sleep(rampMillis);
+            return load.measure(millis, fleet::cpuMicros);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.jarnetes.bench;
 
-import io.jarnetes.bench.measure.Figures;
+import io.jarnetes.bench.report.Figures;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,7 +17,6 @@ import java.util.concurrent.TimeoutException;
  * acknowledges.
  */
 final class Failover {
-    private static final int ROUNDS = 7;
     private static final long LONGEST_SECONDS = 60;
     private static final long EVERY_MILLIS = 5;
 
@@ -29,17 +28,17 @@ final class Failover {
         this.loops = loops;
     }
 
-    void run(String prefix, Fleet a, Fleet b) throws IOException, InterruptedException {
-        for (int round = 0; round < ROUNDS; round++) {
-            figures.add(prefix + ".failover", "ms", true, once(a));
-            figures.add(prefix + ".failover", "ms", false, once(b));
+    void run(int rounds, Fleet a, Fleet b) throws IOException, InterruptedException {
+        for (int round = 0; round < rounds; round++) {
+            figures.add("cluster.failover", "ms", true, once(a));
+            figures.add("cluster.failover", "ms", false, once(b));
         }
     }
 
     private double once(Fleet fleet) throws IOException, InterruptedException {
         int leader = fleet.leader();
         List<Integer> others = new ArrayList<>(fleet.ports());
-        others.remove(leader);
+        others.remove(/* index */ leader);
         double millis;
         try (Connections survivors = new Connections(loops, others, others.size())) {
             // Opens the connections before the leader is killed.

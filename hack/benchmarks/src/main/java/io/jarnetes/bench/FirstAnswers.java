@@ -47,7 +47,7 @@ record FirstAnswers(double serializable, double linearizable, double health) {
                             () -> first(fleet, began, () -> healthy(http, fleet.ports().get(0))));
             return new FirstAnswers(serializable.get(), linearizable.get(), health.get());
         } catch (ExecutionException e) {
-            throw new IllegalStateException(fleet.make().name() + " does not answer", e);
+            throw new IllegalStateException(fleet.contender().name() + " does not answer", e);
         }
     }
 

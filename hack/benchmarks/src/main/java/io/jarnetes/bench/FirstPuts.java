@@ -1,10 +1,11 @@
 package io.jarnetes.bench;
 
-import io.jarnetes.bench.measure.Figures;
+import io.jarnetes.bench.measure.Contender;
 import io.jarnetes.bench.measure.FirstSeconds;
-import io.jarnetes.bench.measure.Make;
+import io.jarnetes.bench.measure.Folders;
+import io.jarnetes.bench.measure.Run;
 import io.jarnetes.bench.measure.Sample;
-import io.netty.channel.EventLoopGroup;
+import io.jarnetes.bench.report.Section;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,27 +15,27 @@ final class FirstPuts {
     private static final int CONNECTIONS = 10;
     private static final int CLIENTS = 100;
 
-    private final Figures figures;
-    private final Path folder;
-    private final EventLoopGroup loops;
+    private FirstPuts() {}
 
-    FirstPuts(Figures figures, Path work, EventLoopGroup loops) {
-        this.figures = figures;
-        this.folder = work.resolve("member");
-        this.loops = loops;
+    static void run(Run run) throws IOException, InterruptedException {
+        FirstSeconds.compare(
+                run,
+                Section.FIRST_PUTS,
+                "etcd",
+                "first.etcd.put",
+                "Puts of " + CLIENTS + " clients to one member",
+                (contender, millis) -> measure(run, contender, millis));
     }
 
-    void run(Make ours, Make theirs) throws IOException, InterruptedException {
-        FirstSeconds.compare(figures, "first.etcd.put", ours, List.of(theirs), this::measure);
-    }
-
-    private Sample measure(Make make) throws IOException, InterruptedException {
-        try (Fleet member = Fleet.start(make, folder, 1, loops, List.of());
+    private static Sample measure(Run run, Contender contender, long millis)
+            throws IOException, InterruptedException {
+        Path folder = run.work().resolve("member");
+        try (Fleet member = Fleet.start(contender, folder, 1, run.loops(), List.of());
                 Connections connections = member.connect(CONNECTIONS);
                 Load load = Load.start(Workload.put(), connections, CLIENTS)) {
-            return load.measure(FirstSeconds.MILLIS, member::cpuMicros);
+            return load.measure(millis, member::cpuMicros);
         } finally {
-            Main.delete(folder);
+            Folders.delete(folder);
         }
     }
 }

@@ -3,7 +3,7 @@ package io.jarnetes.bench;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.jarnetes.base.FreePorts;
-import io.jarnetes.bench.measure.Make;
+import io.jarnetes.bench.measure.Contender;
 import io.jarnetes.bench.measure.Proc;
 import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.MaintenanceGrpc;
@@ -28,7 +28,7 @@ final class Fleet implements AutoCloseable {
     private static final long TRY_MILLIS = 5;
     private static final long STOP_SECONDS = 20;
 
-    private final Make make;
+    private final Contender contender;
     private final Path work;
     private final EventLoopGroup loops;
     private final List<String> flags;
@@ -39,14 +39,14 @@ final class Fleet implements AutoCloseable {
     private long launchedNanos;
 
     private Fleet(
-            Make make,
+            Contender contender,
             Path work,
             int members,
             boolean together,
             EventLoopGroup loops,
             List<String> flags)
             throws IOException {
-        this.make = make;
+        this.contender = contender;
         this.work = work;
         this.loops = loops;
         this.flags = flags;
@@ -57,18 +57,19 @@ final class Fleet implements AutoCloseable {
     }
 
     /** Starts a process for each member and waits until the cluster accepts puts. */
-    static Fleet start(Make make, Path work, int members, EventLoopGroup loops, List<String> flags)
+    static Fleet start(
+            Contender contender, Path work, int members, EventLoopGroup loops, List<String> flags)
             throws IOException, InterruptedException {
-        Fleet fleet = launchAll(make, work, members, loops, flags);
+        Fleet fleet = launchAll(contender, work, members, loops, flags);
         fleet.awaitPut();
         return fleet;
     }
 
     /** Starts a process for each member without waiting. */
     static Fleet launchAll(
-            Make make, Path work, int members, EventLoopGroup loops, List<String> flags)
+            Contender contender, Path work, int members, EventLoopGroup loops, List<String> flags)
             throws IOException {
-        Fleet fleet = new Fleet(make, work, members, false, loops, flags);
+        Fleet fleet = new Fleet(contender, work, members, false, loops, flags);
         for (int i = 0; i < members; i++) {
             fleet.processes.add(null);
         }
@@ -80,10 +81,10 @@ final class Fleet implements AutoCloseable {
 
     /** Starts a single process that runs all members ({@link Members}). */
     static Fleet startTogether(
-            Make make, Path work, int members, EventLoopGroup loops, List<String> flags)
+            Contender contender, Path work, int members, EventLoopGroup loops, List<String> flags)
             throws IOException, InterruptedException {
-        Fleet fleet = new Fleet(make, work, members, true, loops, flags);
-        List<String> words = new ArrayList<>(make.command());
+        Fleet fleet = new Fleet(contender, work, members, true, loops, flags);
+        List<String> words = new ArrayList<>(contender.command());
         for (int i = 0; i < members; i++) {
             words.add(Members.SEPARATOR);
             words.addAll(fleet.arguments(i));
@@ -121,7 +122,7 @@ final class Fleet implements AutoCloseable {
 
     /** Starts a member that isn't running. */
     void launch(int member) throws IOException {
-        List<String> words = new ArrayList<>(make.command());
+        List<String> words = new ArrayList<>(contender.command());
         words.addAll(arguments(member));
         launchedNanos = System.nanoTime();
         processes.set(member, spawn(words, "m" + member));
@@ -141,8 +142,8 @@ final class Fleet implements AutoCloseable {
                 .start();
     }
 
-    Make make() {
-        return make;
+    Contender contender() {
+        return contender;
     }
 
     List<Integer> ports() {
@@ -194,7 +195,7 @@ final class Fleet implements AutoCloseable {
                 requireAlive();
                 if (System.nanoTime() > deadline) {
                     throw new IllegalStateException(
-                            make.name() + " doesn't accept puts; see " + work + "/*.log", e);
+                            contender.name() + " doesn't accept puts; see " + work + "/*.log", e);
                 }
                 TimeUnit.MILLISECONDS.sleep(TRY_MILLIS);
             }
@@ -205,7 +206,7 @@ final class Fleet implements AutoCloseable {
         for (Process process : running()) {
             if (!process.isAlive()) {
                 throw new IllegalStateException(
-                        make.name()
+                        contender.name()
                                 + " ended with status "
                                 + process.exitValue()
                                 + "; see "

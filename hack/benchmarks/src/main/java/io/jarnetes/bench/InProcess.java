@@ -1,7 +1,11 @@
 package io.jarnetes.bench;
 
-import io.jarnetes.bench.measure.Figures;
+import io.jarnetes.bench.measure.Processes;
+import io.jarnetes.bench.measure.Programs;
 import io.jarnetes.bench.measure.Progress;
+import io.jarnetes.bench.measure.Run;
+import io.jarnetes.bench.report.Figures;
+import io.jarnetes.bench.report.Section;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.backend.BackendOptions;
 import io.jarnetes.etcd.storage.bbolt.Options;
@@ -15,44 +19,92 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
-/** Measures the stores without network and Raft. */
+/**
+ * Measures the stores without network and Raft. The same code runs in one JVM with our jar and in
+ * another with the base commit's, so it can use only classes that both have.
+ */
 final class InProcess {
-    private static final int ROUNDS = 3;
     private static final int WRITERS = 1000;
-    private static final long WARM_MILLIS = 8_000;
-    private static final long MEASURE_MILLIS = 3_000;
 
-    private final Figures figures;
-    private final Path work;
+    private InProcess() {}
 
-    InProcess(Figures figures, Path work) {
-        this.figures = figures;
-        this.work = work;
+    static void compare(Run run) throws IOException, InterruptedException {
+        int rounds = run.rounds(3, 3);
+        int millis = run.size(3_000, 1_000, 200);
+        String method =
+                """
+                Puts of %,d writers, each synced in the log, and gets of one thread.
+                Rounds: %d of %,d ms, after twice that time to warm up; one side after the other.
+                """
+                        .formatted(WRITERS, rounds, millis);
+        run.measure(
+                Section.STORES,
+                run.programs().baseName(),
+                method,
+                figures ->
+                        onBothSides(run, figures, run.work().toString(), "" + rounds, "" + millis));
     }
 
-    void run() throws IOException, InterruptedException {
-        Files.createDirectories(work);
-        try (DurablePuts puts = new DurablePuts(work, WRITERS)) {
-            Progress.say("puts of " + WRITERS + " writers, each synced in the log");
-            puts.count(WARM_MILLIS);
-            for (int round = 0; round < ROUNDS; round++) {
-                double rate = puts.count(MEASURE_MILLIS) * 1e3 / MEASURE_MILLIS;
-                figures.add("storage.process.put", "/s", true, rate);
+    static void compareIndex(Run run, Figures figures, Path db)
+            throws IOException, InterruptedException {
+        onBothSides(run, figures.beside(run.programs().baseName()), db.toString());
+    }
+
+    private static void onBothSides(Run run, Figures figures, String... args)
+            throws IOException, InterruptedException {
+        Programs programs = run.programs();
+        List<String> java = List.of(Programs.JAVA, "-XX:+UseSerialGC");
+        for (boolean our : List.of(true, false)) {
+            List<String> command =
+                    programs.running(
+                            java, our ? programs.jar() : programs.baseJar(), InProcess.class);
+            Processes.output(Processes.plus(command, args))
+                    .lines()
+                    .filter(line -> line.startsWith("storage."))
+                    .map(line -> line.split("\t", 3))
+                    .forEach(cells ->
+                            figures.add(cells[0], cells[1], our, Double.parseDouble(cells[2])));
+        }
+    }
+
+    /** {@code DB} or {@code FOLDER ROUNDS MILLIS}. Prints each figure's name, unit and value. */
+    public static void main(String[] args) throws IOException, InterruptedException {
+        // If a thread fails, the others would wait for it for ever.
+        Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
+            Progress.fail(thread.getName(), failure);
+            System.exit(2);
+        });
+        Path path = Path.of(args[0]);
+        if (args.length == 1) {
+            indexBytes(path);
+        } else {
+            rates(
+                    Files.createTempDirectory(path, "stores"),
+                    Integer.parseInt(args[1]),
+                    Long.parseLong(args[2]));
+        }
+    }
+
+    private static void rates(Path folder, int rounds, long millis) throws InterruptedException {
+        try (DurablePuts puts = new DurablePuts(folder, WRITERS)) {
+            puts.count(2 * millis);
+            for (int round = 0; round < rounds; round++) {
+                print("storage.process.put", "/s", puts.count(millis) * 1e3 / millis);
             }
             puts.pause();
-            Progress.say("gets of one thread");
-            reads(puts.mvcc(), WARM_MILLIS);
-            for (int round = 0; round < ROUNDS; round++) {
-                figures.add(
-                        "storage.process.get",
-                        "/s per core",
-                        true,
-                        reads(puts.mvcc(), MEASURE_MILLIS));
+            reads(puts.mvcc(), 2 * millis);
+            for (int round = 0; round < rounds; round++) {
+                print("storage.process.get", "/s per core", reads(puts.mvcc(), millis));
             }
         }
+    }
+
+    private static void print(String name, String unit, double value) {
+        System.out.println(name + "\t" + unit + "\t" + value);
     }
 
     /**
@@ -80,18 +132,14 @@ final class InProcess {
     /**
      * Measures the heap that the index needs for each key of a large db, besides the key itself.
      */
-    void indexBytes(Path db) {
+    private static void indexBytes(Path db) {
         Backend backend =
                 Backend.open(Disk.real(), db, Options.DEFAULTS, BackendOptions.defaults());
         long before = heapBytes();
         Mvcc mvcc = Mvcc.open(backend, Lessor.open(backend, 1, System::nanoTime));
         long after = heapBytes();
         long keys = mvcc.keys();
-        figures.add(
-                "storage.index",
-                "bytes per key",
-                true,
-                (after - before) / (double) keys - Long.BYTES);
+        print("storage.index", "bytes per key", (after - before) / (double) keys - Long.BYTES);
         backend.close();
     }
 

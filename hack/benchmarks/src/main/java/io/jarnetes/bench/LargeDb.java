@@ -1,9 +1,13 @@
 package io.jarnetes.bench;
 
 import com.google.protobuf.ByteString;
-import io.jarnetes.bench.measure.Figures;
-import io.jarnetes.bench.measure.Make;
+import io.jarnetes.bench.measure.Contender;
+import io.jarnetes.bench.measure.Folders;
+import io.jarnetes.bench.measure.Processes;
 import io.jarnetes.bench.measure.Progress;
+import io.jarnetes.bench.measure.Run;
+import io.jarnetes.bench.report.Figures;
+import io.jarnetes.bench.report.Section;
 import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import io.jarnetes.etcd.storage.backend.Backend;
@@ -12,66 +16,60 @@ import io.jarnetes.etcd.storage.bbolt.Options;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.lease.Lessor;
 import io.jarnetes.etcd.storage.mvcc.Mvcc;
-import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * Measures how fast both sides start with a db of 1 GiB and a million keys, and how much memory
  * they need.
  */
 final class LargeDb {
-    private static final int ROUNDS = 3;
-    private static final int KEYS = 1_000_000;
     private static final int VALUE_BYTES = 960;
     private static final String DB = "m0/member/snap/db";
     private static final long SETTLE_MILLIS = 2_000;
 
-    private final Figures figures;
-    private final Path work;
-    private final Path filled;
-    private final EventLoopGroup loops;
-    private final Make ours;
-    private final Make theirs;
+    private final Run run;
+    private final int keyCount;
+    private final Contender ours;
 
-    /**
-     * @param cache the folder that keeps the filled directory for the next run
-     */
-    LargeDb(Figures figures, Path work, Path cache, EventLoopGroup loops, Make ours, Make theirs) {
-        this.figures = figures;
-        this.work = work;
-        this.filled = cache.resolve("large-" + KEYS + "-" + VALUE_BYTES);
-        this.loops = loops;
+    LargeDb(Run run) {
+        this.run = run;
+        keyCount = run.size(1_000_000, 1_000_000, Workload.KEYS);
+        Contender etcd = run.programs().ours("etcd");
         // Both sides can read this version's format.
-        this.ours = new Make(ours.name(), plus(ours.command(), "--cluster-compatibility=3.5"));
-        this.theirs = theirs;
+        ours =
+                new Contender(
+                        etcd.name(), Processes.plus(etcd.command(), "--cluster-compatibility=3.5"));
     }
 
-    private static List<String> plus(List<String> words, String more) {
-        return Stream.concat(words.stream(), Stream.of(more)).toList();
+    Path prepare() throws IOException, InterruptedException {
+        return Folders.once(
+                run.programs().cache().resolve("large-" + keyCount + "-" + VALUE_BYTES),
+                this::fill);
     }
 
     /** Runs both sides on copies of one directory that ours has written. */
     void run() throws IOException, InterruptedException {
-        if (!Files.exists(filled)) {
-            fill();
-        }
-        Path mine = work.resolve("ours");
-        Path other = work.resolve("theirs");
-        copy(filled, mine);
-        copy(filled, other);
-        for (int round = 0; round < ROUNDS; round++) {
-            start(ours, mine, true);
-            start(theirs, other, false);
-        }
-        new InProcess(figures, work).indexBytes(mine.resolve(DB));
-        Main.delete(work);
+        Contender theirs = run.programs().theirs("etcd");
+        int rounds = run.rounds(3, 1);
+        String method =
+                "The start of one member with %,d keys of %d bytes. Rounds: %d."
+                        .formatted(keyCount, VALUE_BYTES, rounds);
+        run.measure(
+                Section.LARGE,
+                theirs.name(),
+                method,
+                figures -> {
+                    Path mine = Folders.copy(prepare(), run.work().resolve("large-ours"));
+                    Path other = Folders.copy(prepare(), run.work().resolve("large-theirs"));
+                    for (int round = 0; round < rounds; round++) {
+                        start(figures, ours, mine, true);
+                        start(figures, theirs, other, false);
+                    }
+                    InProcess.compareIndex(run, figures, mine.resolve(DB));
+                });
     }
 
     /**
@@ -79,48 +77,32 @@ final class LargeDb {
      * them through the server would also fill the log, which takes minutes and doesn't matter for
      * the start.
      */
-    private void fill() throws IOException, InterruptedException {
-        Progress.say("filling a db with " + KEYS + " keys in " + filled);
-        Path unfinished = filled.resolveSibling(filled.getFileName() + ".unfinished");
-        if (Files.exists(unfinished)) {
-            Main.delete(unfinished);
-        }
-        try (Fleet fleet = Fleet.start(ours, unfinished, 1, loops, StorageBench.FLAGS)) {
+    private void fill(Path folder) throws IOException, InterruptedException {
+        try (Fleet fleet = Fleet.start(ours, folder, 1, run.loops(), StorageBench.FLAGS)) {
             fleet.stop();
         }
         byte[] value = Workload.value(new SplittableRandom(2), VALUE_BYTES).toByteArray();
         try (Backend backend =
                 Backend.open(
                         Disk.real(),
-                        unfinished.resolve(DB),
+                        folder.resolve(DB),
                         Options.DEFAULTS,
                         BackendOptions.defaults())) {
             Mvcc mvcc = Mvcc.open(backend, Lessor.open(backend, 1, System::nanoTime));
-            for (long i = 0; i < KEYS; i++) {
+            for (long i = 0; i < keyCount; i++) {
                 // In scattered order, as keys with hashed names arrive.
-                mvcc.put(Workload.key(i * 7_919 % KEYS).toByteArray(), value, 0);
+                mvcc.put(Workload.key(i * 7_919 % keyCount).toByteArray(), value, 0);
                 if (i % BackendOptions.DEFAULT_BATCH_LIMIT == 0) {
                     backend.commit();
                 }
             }
         }
-        Files.move(unfinished, filled, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private static void copy(Path from, Path to) throws IOException {
-        Files.createDirectories(to);
-        try (Stream<Path> all = Files.walk(from)) {
-            for (Path path : all.toList()) {
-                Path copy = to.resolve(from.relativize(path).toString());
-                Files.copy(path, copy, StandardCopyOption.REPLACE_EXISTING);
-            }
-        }
-    }
-
-    private void start(Make make, Path folder, boolean our)
+    private void start(Figures figures, Contender contender, Path folder, boolean our)
             throws IOException, InterruptedException {
-        Progress.say(make.name() + " starts on " + KEYS + " keys");
-        try (Fleet fleet = Fleet.launchAll(make, folder, 1, loops, StorageBench.FLAGS)) {
+        Progress.say(contender.name() + " starts on " + keyCount + " keys");
+        try (Fleet fleet = Fleet.launchAll(contender, folder, 1, run.loops(), StorageBench.FLAGS)) {
             FirstAnswers answers = FirstAnswers.await(fleet);
             figures.add("storage.large.start", "ms", our, answers.linearizable());
             figures.add("storage.large.start.serializable", "ms", our, answers.serializable());
@@ -132,14 +114,14 @@ final class LargeDb {
         }
     }
 
-    private static void requireAllKeys(Fleet fleet) throws InterruptedException {
+    private void requireAllKeys(Fleet fleet) throws InterruptedException {
         ByteString all = ByteString.copyFrom(new byte[1]);
         RangeRequest count =
                 RangeRequest.newBuilder().setKey(all).setRangeEnd(all).setCountOnly(true).build();
         long keys = fleet.ask(0, c -> KVGrpc.newBlockingStub(c).range(count).getCount());
-        if (keys != KEYS) {
+        if (keys != keyCount) {
             throw new IllegalStateException(
-                    fleet.make().name() + " has " + keys + " keys of " + KEYS);
+                    fleet.contender().name() + " has " + keys + " keys of " + keyCount);
         }
     }
 }

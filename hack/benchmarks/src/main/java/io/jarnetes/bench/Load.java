@@ -26,6 +26,7 @@ final class Load implements AutoCloseable {
     private final List<Histogram> histograms = new ArrayList<>();
     private final AtomicReference<@Nullable Status> failure = new AtomicReference<>();
     private final CountDownLatch ended;
+    private final CountDownLatch counted = new CountDownLatch(1);
     private final AtomicLong left;
     private volatile boolean measuring;
     private volatile boolean stopping;
@@ -86,13 +87,15 @@ final class Load implements AutoCloseable {
         long start = System.nanoTime();
         measuring = true;
         stretch.run();
+        // A pause of the server may outlast a short round, which then waits for one operation.
+        boolean answered = counted.await(END_SECONDS, TimeUnit.SECONDS);
         stopping = true;
         measuring = false;
         long nanos = System.nanoTime() - start;
         double cpuUsed = cpuMicros.getAsDouble() - cpu;
         close();
         Histogram all = Histogram.sum(histograms);
-        if (all.total() == 0) {
+        if (!answered) {
             throw new IllegalStateException(
                     "no operation ended within " + nanos / 1_000_000 + " ms");
         }
@@ -145,8 +148,10 @@ final class Load implements AutoCloseable {
         private void done(byte[] response, @Nullable Status failed) {
             if (failed != null) {
                 failure.compareAndSet(null, failed);
+                counted.countDown();
             } else if (measuring) {
                 histogram.add(System.nanoTime() - began);
+                counted.countDown();
             } else if (stopping) {
                 // A request that the measured work has blocked may end just after that work.
                 longestOpen.accumulateAndGet(System.nanoTime() - began, Math::max);

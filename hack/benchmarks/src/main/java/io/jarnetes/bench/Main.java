@@ -2,108 +2,168 @@ package io.jarnetes.bench;
 
 import io.jarnetes.bench.apiserver.ApiserverBench;
 import io.jarnetes.bench.apiserver.FirstCreations;
-import io.jarnetes.bench.measure.Figures;
-import io.jarnetes.bench.measure.Make;
+import io.jarnetes.bench.controlplane.DefinitionsBench;
+import io.jarnetes.bench.controlplane.IdleBench;
+import io.jarnetes.bench.controlplane.SchedulerBench;
+import io.jarnetes.bench.controlplane.StartupBench;
+import io.jarnetes.bench.measure.Folders;
+import io.jarnetes.bench.measure.Options;
+import io.jarnetes.bench.measure.Proc;
+import io.jarnetes.bench.measure.Processes;
+import io.jarnetes.bench.measure.Programs;
+import io.jarnetes.bench.measure.Progress;
+import io.jarnetes.bench.measure.Run;
+import io.jarnetes.bench.report.Figures;
+import io.jarnetes.bench.report.Report;
+import io.jarnetes.bench.report.Section;
+import io.jarnetes.bench.report.Target;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
- * {@code AREA TARGETS OUT CACHE [PARTS] :: OUR COMMAND :: THEIR COMMAND :: OUR COMMAND FOR MANY
- * MEMBERS}; for the API server the last is etcd's command, and theirs may be empty. Writes the
- * table to OUT and to standard output; exit status 1 when a figure misses its must. CACHE keeps
- * data that takes long to create.
+ * {@code list ARGS} checks the arguments of hack/bench and prints their areas, so that the script
+ * can get what those need. {@code run ARGS} measures them.
  */
 final class Main {
     private static final int LOOPS = 2;
-    static final String THEIRS = "etcd 3.5.30";
+    private static final Duration END_LIMIT = Duration.ofSeconds(10);
 
     private Main() {}
 
-    public static void main(String[] args) throws Exception {
-        // If a thread fails, the others would wait for it for ever.
-        Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
-            failure.printStackTrace();
-            System.exit(2);
-        });
-        List<List<String>> parts = new ArrayList<>(List.of(new ArrayList<>()));
-        for (String arg : args) {
-            if (arg.equals(Members.SEPARATOR)) {
-                parts.add(new ArrayList<>());
-            } else {
-                parts.getLast().add(arg);
-            }
+    public static void main(String[] args) throws IOException, InterruptedException {
+        Locale.setDefault(Locale.ROOT);
+        Options options;
+        try {
+            options = new Options(List.of(args).subList(1, args.length));
+        } catch (IllegalArgumentException e) {
+            System.err.println("hack/bench: " + e.getMessage());
+            System.exit(1);
+            return;
         }
-        List<String> words = parts.getFirst();
-        if (parts.size() != 4 || words.size() < 4) {
-            throw new IllegalArgumentException(
-                    "wrong arguments; call this by hack/bench: " + Arrays.toString(args));
+        if (args[0].equals("list")) {
+            System.out.println(String.join(" ", options.areas()));
+        } else {
+            System.exit(run(options));
         }
-        boolean api = words.getFirst().endsWith("apiserver");
-        double slowness = Double.parseDouble(System.getProperty("bench.slowness", "1"));
-        Figures figures = new Figures(Path.of(words.get(1)), !api, slowness);
-        List<String> chosen = words.subList(4, words.size());
+    }
+
+    private static int run(Options options) throws IOException, InterruptedException {
+        Programs programs = Programs.of(options);
+        Report report = report(options, programs.top().resolve("hack/benchmarks"));
         Path work = Files.createTempDirectory("jarnetes-bench");
+        // This also runs after Ctrl-C, so that no server and no db is left behind.
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(work)));
         EventLoopGroup loops =
                 new MultiThreadIoEventLoopGroup(
                         LOOPS, new DefaultThreadFactory("load", true), EpollIoHandler.newFactory());
-        // This also runs after Ctrl-C, so that no server and no db is left behind.
-        Runtime.getRuntime()
-                .addShutdownHook(
-                        new Thread(() -> {
-                            ProcessHandle.current()
-                                    .descendants()
-                                    .forEach(process -> {
-                                        process.destroyForcibly();
-                                        process.onExit().join();
-                                    });
-                            delete(work);
-                        }));
-        Make ours = new Make("Jarnetes", parts.get(1));
-        Make theirs = new Make(api ? "kube-apiserver" : THEIRS, parts.get(2));
-        Make together = new Make("Jarnetes, one JVM", parts.get(3));
-        Make etcd = new Make(THEIRS, parts.get(3));
-        List<Make> peers = parts.get(2).isEmpty() ? List.of() : List.of(theirs);
-        Path cache = Path.of(words.get(3));
-        Path pki = cache.resolve("pki");
-        switch (words.getFirst()) {
-            case "cluster" ->
-                    new ClusterBench(figures, work, loops, ours, theirs, together).run(chosen);
-            case "storage" ->
-                    new StorageBench(figures, work, cache, loops, ours, theirs).run(chosen);
-            case "first-seconds" -> new FirstPuts(figures, work, loops).run(ours, theirs);
-            case "apiserver" ->
-                    new ApiserverBench(figures, work, pki, loops, ours, peers, etcd).run(chosen);
-            case "first-seconds-apiserver" ->
-                    new FirstCreations(figures, work, pki, loops, etcd).run(ours, peers);
-            default -> throw new IllegalArgumentException("unknown area " + words.getFirst());
+        for (String area : options.areas()) {
+            Run run =
+                    new Run(
+                            options,
+                            programs,
+                            report,
+                            Files.createDirectory(work.resolve(area)),
+                            loops);
+            if (!options.has("--prepare")) {
+                supervise(area, run);
+            } else if (area.equals("definitions")) {
+                new DefinitionsBench(run).prepare();
+            } else if (area.equals("storage")) {
+                new LargeDb(run).prepare();
+            }
         }
-        String table = figures.table(theirs.name());
-        System.out.print(table);
-        Files.writeString(Path.of(words.get(2)), table);
-        List<String> missed = figures.missed();
-        missed.forEach(name -> System.out.println("MISSED: " + name));
-        System.exit(missed.isEmpty() ? 0 : 1);
+        Progress.say("done");
+        return report.finish(options.has("--check"));
     }
 
-    /** Deletes a folder and everything in it. */
-    static void delete(Path folder) {
-        try (Stream<Path> all = Files.walk(folder)) {
-            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot delete " + folder, e);
+    /** Measures an area in such a way that neither a failure nor a hang stops the others. */
+    private static void supervise(String area, Run run) throws IOException, InterruptedException {
+        CompletableFuture<Boolean> ended = new CompletableFuture<>();
+        Thread.setDefaultUncaughtExceptionHandler(
+                (_, failure) -> ended.completeExceptionally(failure));
+        Thread thread =
+                Thread.ofPlatform()
+                        .daemon()
+                        .name(area)
+                        .start(() -> {
+                            try {
+                                measure(area, run);
+                                ended.complete(true);
+                            } catch (IOException | InterruptedException e) {
+                                ended.completeExceptionally(e);
+                            }
+                        });
+        try {
+            ended.get(run.size(120, 8, 8), TimeUnit.MINUTES);
+        } catch (ExecutionException | TimeoutException e) {
+            Progress.fail(area, e);
+            thread.interrupt();
+            Processes.killDescendants();
+            thread.join(END_LIMIT);
         }
+        // Sections that the area never reached must not keep the figures of an earlier run.
+        for (Section section : run.options().sections()) {
+            if (section.area().equals(area)) {
+                run.report().record(section, "", new Figures(""), true);
+            }
+        }
+        cleanUp(run.work());
+    }
+
+    private static void measure(String area, Run run) throws IOException, InterruptedException {
+        switch (area) {
+            case "startup" -> StartupBench.run(run);
+            case "idle" -> IdleBench.run(run);
+            case "scheduler" -> new SchedulerBench(run).run();
+            case "definitions" -> new DefinitionsBench(run).run();
+            case "testing" -> new JavaTestsBench(run).run();
+            case "etcdctl" -> EtcdctlBench.run(run);
+            case "apiserver" -> new ApiserverBench(run).run();
+            case "first-seconds" -> {
+                FirstCreations.run(run);
+                FirstPuts.run(run);
+            }
+            case "cluster" -> new ClusterBench(run).run();
+            case "storage" -> new StorageBench(run).run();
+            default -> throw new IllegalArgumentException("unknown area " + area);
+        }
+    }
+
+    private static void cleanUp(Path work) {
+        Processes.killDescendants();
+        Folders.delete(work);
+    }
+
+    private static Report report(Options options, Path module) throws IOException {
+        String named = System.getenv().getOrDefault("RESULTS", "");
+        boolean trial = options.has("--smoke") || options.has("--objects");
+        Path file = !named.isEmpty() ? Path.of(named) : trial ? null : module.resolve("RESULTS.md");
+        String size =
+                options.size(
+                        "",
+                        " This was a run with `--short`: it has fewer and shorter rounds"
+                                + " than a full one, and some smaller loads, so its figures"
+                                + " vary more.",
+                        " This was a run with `--smoke`, whose figures mean nothing.");
+        String conditions = Proc.machine() + "; " + LocalDate.now(ZoneOffset.UTC) + "." + size;
+        return new Report(
+                Target.parse(Files.readString(module.resolve("targets.tsv"))),
+                file,
+                conditions,
+                System.out);
     }
 }

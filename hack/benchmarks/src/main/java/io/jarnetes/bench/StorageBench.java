@@ -1,17 +1,16 @@
 package io.jarnetes.bench;
 
-import io.jarnetes.bench.measure.Figures;
-import io.jarnetes.bench.measure.Make;
-import io.jarnetes.bench.measure.Progress;
+import io.jarnetes.bench.measure.Contender;
+import io.jarnetes.bench.measure.Run;
 import io.jarnetes.bench.measure.Sample;
+import io.jarnetes.bench.report.Figures;
+import io.jarnetes.bench.report.Section;
 import io.jarnetes.etcd.proto.etcdserverpb.CompactionRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.DefragmentRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.MaintenanceGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
-import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -20,122 +19,98 @@ import java.util.concurrent.TimeUnit;
  * requests during compaction and defragmentation.
  */
 final class StorageBench {
-    private static final int ROUNDS = 3;
-    private static final long MEASURE_MILLIS = 2_500;
-    private static final long WARM_MILLIS = 8_000;
-    private static final long REVISIONS = 400_000;
     private static final int CLIENTS = 100;
-    // Values have 256 bytes, and nine in ten of the keys exist, so a range has about a megabyte.
+    // Values have 256 bytes, and most keys exist, so a range has about a megabyte.
     private static final int RANGE_KEYS = 4_300;
-    private static final List<String> PARTS = List.of("process", "large", "ranges", "shade");
 
     static final List<String> FLAGS = List.of("--quota-backend-bytes=8589934592");
 
-    private final Figures figures;
-    private final Path work;
-    private final Path cache;
-    private final EventLoopGroup loops;
-    private final Make ours;
-    private final Make theirs;
+    private final Run run;
+    private final int rounds;
+    private final int millis;
+    private final int revisions;
 
-    /**
-     * @param cache the folder that keeps the large db for the next run
-     */
-    StorageBench(
-            Figures figures, Path work, Path cache, EventLoopGroup loops, Make ours, Make theirs) {
-        this.figures = figures;
-        this.work = work;
-        this.cache = cache;
-        this.loops = loops;
-        this.ours = ours;
-        this.theirs = theirs;
+    StorageBench(Run run) {
+        this.run = run;
+        rounds = run.rounds(3, 2);
+        millis = run.size(2_500, 1_000, 200);
+        revisions = run.size(400_000, 200_000, 2_000);
     }
 
-    /**
-     * @param chosen the parts to run; empty for all
-     */
-    void run(List<String> chosen) throws IOException, InterruptedException {
-        for (String part : chosen.isEmpty() ? PARTS : chosen) {
-            switch (part) {
-                case "process" -> new InProcess(figures, work.resolve("process")).run();
-                case "large" ->
-                        new LargeDb(figures, work.resolve("large"), cache, loops, ours, theirs)
-                                .run();
-                case "ranges" -> ranges();
-                case "shade" -> shade();
-                default ->
-                        throw new IllegalArgumentException(
-                                "unknown part " + part + "; the parts are " + PARTS);
-            }
+    void run() throws IOException, InterruptedException {
+        InProcess.compare(run);
+        new LargeDb(run).run();
+        if (!run.wants(Section.RANGES, Section.MAINTENANCE)) {
+            return;
         }
+        try (Fleet ours = start(run.programs().ours("etcd"), "ours");
+                Fleet theirs = start(run.programs().theirs("etcd"), "theirs")) {
+            String peer = theirs.contender().name();
+            String method =
+                    "One member, after %,d puts. Rounds: %d of %,d ms, in turn."
+                            .formatted(revisions, rounds, millis);
+            run.measure(
+                    Section.RANGES,
+                    peer,
+                    method,
+                    figures -> {
+                        for (int round = 0; round < rounds; round++) {
+                            ranges(figures, ours, true);
+                            ranges(figures, theirs, false);
+                        }
+                    });
+            run.measure(
+                    Section.MAINTENANCE,
+                    peer,
+                    method + " Each has a compaction, and one defragmentation follows.",
+                    figures -> {
+                        for (int round = 0; round < rounds; round++) {
+                            compaction(figures, ours, "ours");
+                            compaction(figures, theirs, "theirs");
+                        }
+                        defragmentation(figures, ours, true);
+                        defragmentation(figures, theirs, false);
+                    });
+        }
+    }
+
+    private Fleet start(Contender contender, String side) throws IOException, InterruptedException {
+        Fleet fleet = Fleet.start(contender, run.work().resolve(side), 1, run.loops(), FLAGS);
+        try (Connections all = fleet.connect(10)) {
+            Load.run(Workload.put(), all, CLIENTS, revisions);
+        }
+        reads(fleet, stretch());
+        return fleet;
     }
 
     /** Measures single gets and ranges of a megabyte, for keys that are in the db file. */
-    private void ranges() throws IOException, InterruptedException {
-        Path folder = work.resolve("ranges");
-        for (Make make : List.of(ours, theirs)) {
-            boolean our = make == ours;
-            Progress.say(make.name() + ": gets, and ranges of a megabyte");
-            Path mine = folder.resolve(our ? "ours" : "theirs");
-            try (Fleet fleet = Fleet.start(make, mine, 1, loops, FLAGS)) {
-                prepare(fleet, REVISIONS / 2, WARM_MILLIS);
-                for (int round = 0; round < ROUNDS; round++) {
-                    add("storage.range.one", our, reads(fleet, stretch()));
-                    Sample mebibytes = sample(fleet, Workload.range(RANGE_KEYS), 8, stretch());
-                    add("storage.range.mebibyte", our, mebibytes);
-                }
-            }
-        }
-        Main.delete(folder);
+    private void ranges(Figures figures, Fleet fleet, boolean our) throws InterruptedException {
+        add(figures, "storage.range.one", our, reads(fleet, stretch()));
+        Sample mebibytes = sample(fleet, Workload.range(RANGE_KEYS), 8, stretch());
+        add(figures, "storage.range.mebibyte", our, mebibytes);
     }
 
-    private void add(String name, boolean our, Sample sample) {
+    private static void add(Figures figures, String name, boolean our, Sample sample) {
         figures.add(name + ".rate", "/s", our, sample.rate());
         figures.add(name + ".cpu", "µs", our, sample.cpu());
     }
 
-    /** Measures puts and reads while the server compacts and defragments. */
-    private void shade() throws IOException, InterruptedException {
-        Path folder = work.resolve("shade");
-        for (Make make : List.of(ours, theirs)) {
-            boolean our = make == ours;
-            Progress.say(make.name() + ": " + REVISIONS + " revisions to compact");
-            Path mine = folder.resolve(our ? "ours" : "theirs");
-            try (Fleet fleet = Fleet.start(make, mine, 1, loops, FLAGS)) {
-                prepare(fleet, REVISIONS, WARM_MILLIS);
-                Progress.say(make.name() + ": puts while it compacts");
-                for (int round = 0; round < ROUNDS; round++) {
-                    compaction(fleet, our ? ".ours" : ".theirs");
-                }
-                Progress.say(make.name() + ": reads while it defragments");
-                Sample reads = reads(fleet, () -> defragment(fleet));
-                figures.add("storage.defragment.get.longest", "ms", our, reads.longest());
-                figures.add("storage.defragment.get.rate", "/s", our, reads.rate());
-            }
-        }
-        Main.delete(folder);
+    private void compaction(Figures figures, Fleet fleet, String side) throws InterruptedException {
+        Figures own = figures.besideItself(side + " without a compaction");
+        String name = "storage.compaction.put.p99." + side;
+        own.add(name, "ms", false, puts(fleet, stretch()).p99());
+        own.add(name, "ms", true, puts(fleet, () -> compact(fleet)).p99());
     }
 
-    /** Compares each side with its own speed without a compaction. */
-    private void compaction(Fleet fleet, String whose) throws InterruptedException {
-        double normal = puts(fleet, stretch()).p99();
-        Sample compacting = puts(fleet, () -> compact(fleet));
-        double times = compacting.p99() / normal;
-        figures.add("storage.compaction.put.p99" + whose, "of normal", true, times);
-    }
-
-    private static Load.Stretch stretch() {
-        return () -> TimeUnit.MILLISECONDS.sleep(MEASURE_MILLIS);
-    }
-
-    private static void prepare(Fleet fleet, long revisions, long warmMillis)
+    private static void defragmentation(Figures figures, Fleet fleet, boolean our)
             throws InterruptedException {
-        try (Connections all = fleet.connect(10)) {
-            Load.run(Workload.put(), all, 100, revisions);
-            try (Load load = Load.start(Workload.get(true), all, 100)) {
-                load.measure(warmMillis / 4, fleet::cpuMicros);
-            }
-        }
+        Sample reads = reads(fleet, () -> defragment(fleet));
+        figures.add("storage.defragment.get.longest", "ms", our, reads.longest());
+        figures.add("storage.defragment.get.rate", "/s", our, reads.rate());
+    }
+
+    private Load.Stretch stretch() {
+        return () -> TimeUnit.MILLISECONDS.sleep(millis);
     }
 
     private static Sample puts(Fleet fleet, Load.Stretch stretch) throws InterruptedException {
@@ -150,7 +125,7 @@ final class StorageBench {
             throws InterruptedException {
         try (Connections all = fleet.connect(Math.min(clients, 10));
                 Load load = Load.start(workload, all, clients)) {
-            TimeUnit.MILLISECONDS.sleep(500);
+            TimeUnit.MILLISECONDS.sleep(300);
             return load.measure(stretch, fleet::cpuMicros);
         }
     }

@@ -90,7 +90,11 @@ final class WatchLoad implements AutoCloseable {
         double cpu = cpuMicros.getAsDouble();
         long before = delivered.get();
         long start = System.nanoTime();
-        TimeUnit.MILLISECONDS.sleep(millis);
+        // A pause of the server may outlast a short round.
+        do {
+            TimeUnit.MILLISECONDS.sleep(millis);
+        } while (delivered.get() == before
+                && System.nanoTime() - start < TimeUnit.SECONDS.toNanos(WAIT_SECONDS));
         long events = delivered.get() - before;
         long nanos = System.nanoTime() - start;
         double cpuUsed = cpuMicros.getAsDouble() - cpu;

@@ -1,7 +1,7 @@
 package io.jarnetes.bench.apiserver;
 
 import io.jarnetes.base.FreePorts;
-import io.jarnetes.bench.measure.Make;
+import io.jarnetes.bench.measure.Contender;
 import io.jarnetes.bench.measure.Proc;
 import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
@@ -24,7 +24,7 @@ final class ApiProcess implements AutoCloseable {
     private static final long TRY_MILLIS = 50;
     private static final long ANSWER_SECONDS = 120;
 
-    private final Make make;
+    private final Contender contender;
     private final Process process;
     private final Path log;
     private final int port;
@@ -32,8 +32,13 @@ final class ApiProcess implements AutoCloseable {
     private final SslContext tls;
 
     private ApiProcess(
-            Make make, Process process, Path log, int port, EventLoopGroup loops, SslContext tls) {
-        this.make = make;
+            Contender contender,
+            Process process,
+            Path log,
+            int port,
+            EventLoopGroup loops,
+            SslContext tls) {
+        this.contender = contender;
         this.process = process;
         this.log = log;
         this.port = port;
@@ -48,7 +53,7 @@ final class ApiProcess implements AutoCloseable {
      * @param readySeconds how long the start may take
      */
     static ApiProcess start(
-            Make make,
+            Contender contender,
             Path work,
             Path pki,
             List<String> etcdFlags,
@@ -56,7 +61,7 @@ final class ApiProcess implements AutoCloseable {
             int readySeconds)
             throws IOException, InterruptedException {
         int port = FreePorts.take(1).getFirst();
-        List<String> words = new ArrayList<>(make.command());
+        List<String> words = new ArrayList<>(contender.command());
         words.addAll(
                 List.of(
                         "--bind-address=127.0.0.1",
@@ -81,7 +86,8 @@ final class ApiProcess implements AutoCloseable {
                         .redirectOutput(log.toFile())
                         .start();
         ApiProcess made =
-                new ApiProcess(make, process, log, port, loops, ApiConnection.administrator(pki));
+                new ApiProcess(
+                        contender, process, log, port, loops, ApiConnection.administrator(pki));
         try {
             made.awaitReady(readySeconds);
         } catch (IOException | RuntimeException | InterruptedException e) {
@@ -92,7 +98,7 @@ final class ApiProcess implements AutoCloseable {
     }
 
     String name() {
-        return make.name();
+        return contender.name();
     }
 
     private void awaitReady(int seconds) throws IOException, InterruptedException {
@@ -108,7 +114,7 @@ final class ApiProcess implements AutoCloseable {
             if (!process.isAlive() || System.nanoTime() > deadline) {
                 List<String> lines = Files.readAllLines(log);
                 throw new IllegalStateException(
-                        make.command()
+                        contender.command()
                                 + (process.isAlive()
                                         ? " isn't ready after " + seconds + " s"
                                         : " has ended")

@@ -5,7 +5,7 @@ import static io.jarnetes.bench.apiserver.ApiObjects.PROTOBUF;
 import static io.jarnetes.bench.apiserver.ApiObjects.TABLE;
 import static io.jarnetes.bench.apiserver.ApiObjects.bytes;
 
-import io.jarnetes.bench.measure.Make;
+import io.jarnetes.bench.measure.Contender;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -69,11 +69,12 @@ final class ApiRehearsal {
                         "--etcd-certfile=" + pki.resolve("apiserver-etcd-client.crt"),
                         "--etcd-keyfile=" + pki.resolve("apiserver-etcd-client.key"),
                         "--encryption-provider-config=" + pki.resolve("encryption-config.yaml"));
-        Make make = new Make("Jarnetes", List.of(args).subList(3, args.length));
+        Contender contender = new Contender("Jarnetes", List.of(args).subList(3, args.length));
         var loops = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
         // The start has no limit here: hack/lib/train waits for as long as there is progress.
         try (ApiProcess server =
-                ApiProcess.start(make, Path.of(args[0]), pki, etcd, loops, Integer.MAX_VALUE)) {
+                ApiProcess.start(
+                        contender, Path.of(args[0]), pki, etcd, loops, Integer.MAX_VALUE)) {
             try (ApiConnection connection = server.connect();
                     ApiRequests clients = new ApiRequests(server)) {
                 new ApiRehearsal(server, connection, clients).play();

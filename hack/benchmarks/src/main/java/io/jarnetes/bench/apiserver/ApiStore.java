@@ -1,7 +1,7 @@
 package io.jarnetes.bench.apiserver;
 
 import io.jarnetes.base.FreePorts;
-import io.jarnetes.bench.measure.Make;
+import io.jarnetes.bench.measure.Contender;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ final class ApiStore implements AutoCloseable {
     }
 
     /** Doesn't wait until the member is ready, because API servers do that. */
-    static ApiStore start(Make etcd, Path folder) throws IOException {
+    static ApiStore start(Contender etcd, Path folder) throws IOException {
         List<Integer> ports = FreePorts.take(2);
         String client = "http://127.0.0.1:" + ports.get(0);
         String peer = "http://127.0.0.1:" + ports.get(1);
@@ -49,11 +49,11 @@ final class ApiStore implements AutoCloseable {
      *
      * @param work the server's own folder, whose name becomes the prefix of its keys
      */
-    ApiProcess serve(Make make, Path work, Path pki, EventLoopGroup loops)
+    ApiProcess serve(Contender contender, Path work, Path pki, EventLoopGroup loops)
             throws IOException, InterruptedException {
         List<String> flags =
                 List.of("--etcd-servers=" + url, "--etcd-prefix=/" + work.getFileName());
-        return ApiProcess.start(make, work, pki, flags, loops, ApiProcess.READY_SECONDS);
+        return ApiProcess.start(contender, work, pki, flags, loops, ApiProcess.READY_SECONDS);
     }
 
     @Override

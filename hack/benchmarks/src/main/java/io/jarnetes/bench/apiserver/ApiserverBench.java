@@ -9,107 +9,95 @@ import static io.jarnetes.bench.apiserver.ApiObjects.customCollection;
 import static io.jarnetes.bench.apiserver.ApiObjects.customResources;
 import static io.jarnetes.bench.apiserver.ApiObjects.pods;
 
-import io.jarnetes.bench.measure.Figures;
+import io.jarnetes.bench.measure.Contender;
 import io.jarnetes.bench.measure.Histogram;
-import io.jarnetes.bench.measure.Make;
-import io.jarnetes.bench.measure.Progress;
+import io.jarnetes.bench.measure.Programs;
+import io.jarnetes.bench.measure.Run;
 import io.jarnetes.bench.measure.Sample;
-import io.netty.channel.EventLoopGroup;
+import io.jarnetes.bench.report.Figures;
+import io.jarnetes.bench.report.Section;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
  * {@code hack/bench apiserver}: measures typical requests of Go's clients and {@code kubectl get},
- * on our API server and, if available, upstream's, which share one etcd.
+ * on our API server and upstream's, which share one etcd.
  */
 public final class ApiserverBench {
-    /** The number of objects in each listed resource; the property sets fewer for a quick look. */
-    private static final int OBJECTS = Integer.getInteger("bench.objects", 10_000);
 
-    private static final int ROUNDS = 3;
-
-    /** A round of requests takes about a second, so a short disturbance can spoil one. */
-    private static final int REQUEST_ROUNDS = 5;
-
-    /**
-     * The number of creations in a round. Creating the objects for the lists has already warmed up
-     * the compilers.
-     */
-    private static final int CREATIONS = OBJECTS / 5;
-
-    private static final int READS = OBJECTS;
-    private static final int LISTS = 5;
-    private static final int WATCHERS = 1_000;
     private static final int WATCHED = 50;
     private static final int CHANGES_A_SECOND = 50;
-    private static final int CHANGES = 10 * CHANGES_A_SECOND;
 
-    private static final List<String> PARTS = List.of("requests", "lists", "watches");
+    private final Run run;
+    private final int objects;
+    private final int requestRounds;
+    private final int creations;
+    private final int reads;
+    private final int rounds;
+    private final int lists;
+    private final int watcherCount;
+    private final int changes;
 
-    private final Figures figures;
-    private final Path work;
-    private final Path pki;
-    private final EventLoopGroup loops;
-    private final Make ours;
-    private final List<Make> peers;
-    private final Make etcd;
-
-    /**
-     * @param pki the result of {@code pki init}
-     * @param peers none or one
-     */
-    public ApiserverBench(
-            Figures figures,
-            Path work,
-            Path pki,
-            EventLoopGroup loops,
-            Make ours,
-            List<Make> peers,
-            Make etcd) {
-        this.figures = figures;
-        this.work = work;
-        this.pki = pki;
-        this.loops = loops;
-        this.ours = ours;
-        this.peers = List.copyOf(peers);
-        this.etcd = etcd;
+    public ApiserverBench(Run run) {
+        this.run = run;
+        objects = run.options().number("--objects", run.size(10_000, 10_000, 100));
+        // A round of requests takes about a second, so a short disturbance can spoil one.
+        requestRounds = run.rounds(5, 3);
+        creations = objects / run.size(5, 10, 1);
+        reads = objects / run.size(1, 5, 1);
+        rounds = run.rounds(3, 1);
+        lists = run.size(5, 2, 1);
+        watcherCount = run.size(1_000, 1_000, 20);
+        changes = run.size(10, 3, 1) * CHANGES_A_SECOND;
     }
 
     /** A server with its objects. */
     private record Side(ApiProcess server, boolean our) {}
 
-    /**
-     * @param chosen the parts to run; empty for all
-     */
-    public void run(List<String> chosen) throws IOException, InterruptedException {
-        List<String> parts = chosen.isEmpty() ? PARTS : chosen;
-        List<Side> sides = new ArrayList<>();
-        try (ApiStore store = ApiStore.start(etcd, work.resolve("etcd"))) {
-            sides.add(new Side(store.serve(ours, work.resolve("ours"), pki, loops), true));
-            for (Make peer : peers) {
-                sides.add(new Side(store.serve(peer, work.resolve("theirs"), pki, loops), false));
-            }
+    public void run() throws IOException, InterruptedException {
+        Programs programs = run.programs();
+        try (ApiStore store = ApiStore.start(programs.theirs("etcd"), run.work().resolve("etcd"));
+                ApiProcess ours = serve(store, programs.ours("kube-apiserver"), "ours");
+                ApiProcess theirs = serve(store, programs.theirs("kube-apiserver"), "theirs")) {
+            List<Side> sides = List.of(new Side(ours, true), new Side(theirs, false));
+            // This also warms up the compilers.
             fill(sides);
-            for (String part : parts) {
-                Progress.say("measuring " + part);
-                switch (part) {
-                    case "requests" -> requests(sides);
-                    case "lists" -> lists(sides);
-                    case "watches" -> watches(sides);
-                    default ->
-                            throw new IllegalArgumentException(
-                                    "unknown part " + part + "; the parts are " + PARTS);
-                }
-            }
-        } finally {
-            for (Side side : sides) {
-                side.server.close();
-            }
+            String load = "%,d creations or %,d reads by 64 clients".formatted(creations, reads);
+            run.measure(
+                    Section.REQUESTS,
+                    theirs.name(),
+                    method(load, requestRounds),
+                    figures -> requests(figures, sides));
+            load = "%d lists of %,d objects".formatted(lists, objects);
+            run.measure(
+                    Section.LISTS,
+                    theirs.name(),
+                    method(load, rounds),
+                    figures -> lists(figures, sides));
+            load =
+                    "%d changes, %d a second, for %,d watchers"
+                            .formatted(changes, CHANGES_A_SECOND, watcherCount);
+            run.measure(
+                    Section.WATCHES,
+                    theirs.name(),
+                    method(load, rounds),
+                    figures -> watches(figures, sides));
         }
+    }
+
+    private ApiProcess serve(ApiStore store, Contender contender, String side)
+            throws IOException, InterruptedException {
+        return store.serve(contender, run.work().resolve(side), run.pki(), run.loops());
+    }
+
+    private static String method(String load, int rounds) {
+        return """
+        Both servers share one member of upstream's etcd, whose CPU time isn't counted.
+        A round is %s. Rounds: %d, after one to warm up.
+        """
+                .formatted(load, rounds);
     }
 
     private void fill(List<Side> sides) throws IOException, InterruptedException {
@@ -122,31 +110,30 @@ public final class ApiserverBench {
                     List.of(configMaps("lists"), pods("lists"), customResources("lists"));
             for (ApiRequests.Form form : forms) {
                 try (ApiRequests clients = new ApiRequests(side.server)) {
-                    clients.run(form, 0, OBJECTS, side.server::cpuMicros);
+                    clients.run(form, 0, objects, side.server::cpuMicros);
                 }
             }
         }
     }
 
-    private void requests(List<Side> sides) throws IOException, InterruptedException {
+    private void requests(Figures figures, List<Side> sides)
+            throws IOException, InterruptedException {
         rounds(
-                CREATIONS,
+                figures,
+                creations,
                 sides,
                 new Kind("create.configmap", configMaps("requests")),
                 new Kind("create.custom", customResources("requests")),
                 new Kind("create.pod", pods("requests")));
         rounds(
-                READS,
+                figures,
+                reads,
                 sides,
                 new Kind("get.configmap", get(collection("lists", "configmaps/settings-"))),
                 new Kind("get.custom", get(customCollection("lists") + "/settings-")),
                 new Kind("get.pod", get(collection("lists", "pods/web-"))));
         for (String verb : List.of("apiserver.create.", "apiserver.get.")) {
-            figures.addQuotient(
-                    verb + "custom.cost",
-                    "times a ConfigMap's CPU",
-                    verb + "custom.cpu",
-                    verb + "configmap.cpu");
+            figures.addQuotient(verb + "custom.cost", verb + "custom.cpu", verb + "configmap.cpu");
         }
     }
 
@@ -157,18 +144,18 @@ public final class ApiserverBench {
      * Alternates between the kinds in every round. The machine's speed drifts, which would distort
      * their ratios if each kind were measured in one block.
      */
-    private void rounds(int count, List<Side> sides, Kind... kinds)
+    private void rounds(Figures figures, int count, List<Side> sides, Kind... kinds)
             throws IOException, InterruptedException {
-        for (int round = 0; round <= REQUEST_ROUNDS; round++) {
+        for (int round = 0; round <= requestRounds; round++) {
             for (Side side : sides) {
                 for (Kind kind : kinds) {
-                    round(kind, round, count, side);
+                    round(figures, kind, round, count, side);
                 }
             }
         }
     }
 
-    private void round(Kind kind, int round, int count, Side side)
+    private void round(Figures figures, Kind kind, int round, int count, Side side)
             throws IOException, InterruptedException {
         try (ApiRequests clients = new ApiRequests(side.server)) {
             Sample sample =
@@ -185,29 +172,30 @@ public final class ApiserverBench {
     /**
      * @param path of an object, without the number at its end
      */
-    private static ApiRequests.Form get(String path) {
-        return new ApiRequests.Form("GET", 200, number -> path + number % OBJECTS, number -> null);
+    private ApiRequests.Form get(String path) {
+        return new ApiRequests.Form("GET", 200, number -> path + number % objects, number -> null);
     }
 
-    private void lists(List<Side> sides) throws IOException, InterruptedException {
+    private void lists(Figures figures, List<Side> sides) throws IOException, InterruptedException {
         for (String resource : List.of("configmaps", "pods")) {
-            list(resource, "json", "application/json", sides);
-            list(resource, "protobuf", PROTOBUF, sides);
-            list(resource, "table", TABLE, sides);
+            list(figures, resource, "json", "application/json", sides);
+            list(figures, resource, "protobuf", PROTOBUF, sides);
+            list(figures, resource, "table", TABLE, sides);
         }
         for (Side side : sides) {
             figures.add("apiserver.rss", "MiB", side.our, side.server.rssMib());
         }
     }
 
-    private void list(String resource, String form, String accept, List<Side> sides)
+    private void list(
+            Figures figures, String resource, String form, String accept, List<Side> sides)
             throws IOException, InterruptedException {
         String name = "apiserver.list." + resource + "." + form;
-        for (int round = 0; round <= ROUNDS; round++) {
+        for (int round = 0; round <= rounds; round++) {
             for (Side side : sides) {
                 try (ApiConnection connection = side.server.connect()) {
                     double cpu = side.server.cpuMicros();
-                    for (int i = 0; i < LISTS; i++) {
+                    for (int i = 0; i < lists; i++) {
                         long began = System.nanoTime();
                         int status =
                                 ApiProcess.get(connection, collection("lists", resource), accept);
@@ -220,7 +208,7 @@ public final class ApiserverBench {
                         }
                     }
                     if (round > 0) {
-                        double used = (side.server.cpuMicros() - cpu) / 1e3 / LISTS;
+                        double used = (side.server.cpuMicros() - cpu) / 1e3 / lists;
                         figures.add(name + ".cpu", "ms", side.our, used);
                     }
                 }
@@ -228,7 +216,8 @@ public final class ApiserverBench {
         }
     }
 
-    private void watches(List<Side> sides) throws IOException, InterruptedException {
+    private void watches(Figures figures, List<Side> sides)
+            throws IOException, InterruptedException {
         String path = collection("watches", "configmaps");
         for (Side side : sides) {
             try (ApiConnection connection = side.server.connect()) {
@@ -237,17 +226,17 @@ public final class ApiserverBench {
                 }
             }
         }
-        for (int round = 0; round <= ROUNDS; round++) {
+        for (int round = 0; round <= rounds; round++) {
             for (Side side : sides) {
-                watch(side, path, round > 0);
+                watch(figures, side, path, round > 0);
             }
         }
     }
 
-    private void watch(Side side, String path, boolean counts)
+    private void watch(Figures figures, Side side, String path, boolean counts)
             throws IOException, InterruptedException {
         try (ApiWatchers watchers =
-                        ApiWatchers.start(side.server, path, WATCHERS, WATCHED, CHANGES);
+                        ApiWatchers.start(side.server, path, watcherCount, WATCHED, changes);
                 ApiConnection writer = side.server.connect()) {
             if (side.our && watchers.refusals() > 0) {
                 throw new IllegalStateException(
@@ -255,7 +244,7 @@ public final class ApiserverBench {
             }
             double cpu = side.server.cpuMicros();
             long began = System.nanoTime();
-            for (int i = 0; i < CHANGES; i++) {
+            for (int i = 0; i < changes; i++) {
                 long due = began + i * TimeUnit.SECONDS.toNanos(1) / CHANGES_A_SECOND;
                 TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
                 int number = i % WATCHED;
@@ -268,7 +257,7 @@ public final class ApiserverBench {
                         // below.
                         status -> {});
             }
-            long all = (long) WATCHERS * CHANGES;
+            long all = (long) watcherCount * changes;
             long events = watchers.await();
             // The events that an ended watch misses would be the late ones, so leaving them out
             // flatters the latency. Only the peer gets that advantage.

@@ -1,14 +1,13 @@
 package io.jarnetes.bench.apiserver;
 
-import io.jarnetes.bench.measure.Figures;
+import io.jarnetes.bench.measure.Contender;
 import io.jarnetes.bench.measure.FirstSeconds;
-import io.jarnetes.bench.measure.Make;
+import io.jarnetes.bench.measure.Run;
 import io.jarnetes.bench.measure.Sample;
-import io.netty.channel.EventLoopGroup;
+import io.jarnetes.bench.report.Section;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /**
  * {@code hack/bench first-seconds apiserver}: the creations of an API server that has just started,
@@ -17,38 +16,28 @@ import java.util.List;
 public final class FirstCreations {
     private static final String NAMESPACE = "first";
 
-    private final Figures figures;
-    private final Path work;
-    private final Path pki;
-    private final EventLoopGroup loops;
-    private final Make etcd;
+    private FirstCreations() {}
 
-    /**
-     * @param pki the result of {@code pki init}
-     */
-    public FirstCreations(Figures figures, Path work, Path pki, EventLoopGroup loops, Make etcd) {
-        this.figures = figures;
-        this.work = work;
-        this.pki = pki;
-        this.loops = loops;
-        this.etcd = etcd;
+    public static void run(Run run) throws IOException, InterruptedException {
+        FirstSeconds.compare(
+                run,
+                Section.FIRST_CREATIONS,
+                "kube-apiserver",
+                "first.apiserver.create",
+                "ConfigMaps that 64 clients create, on upstream's etcd,",
+                (contender, millis) -> measure(run, contender, millis));
     }
 
-    /**
-     * @param peers none or one
-     */
-    public void run(Make ours, List<Make> peers) throws IOException, InterruptedException {
-        FirstSeconds.compare(figures, "first.apiserver.create", ours, peers, this::measure);
-    }
-
-    private Sample measure(Make make) throws IOException, InterruptedException {
-        Path folder = Files.createTempDirectory(work, "life");
+    private static Sample measure(Run run, Contender contender, long millis)
+            throws IOException, InterruptedException {
+        Path folder = Files.createTempDirectory(run.work(), "life");
+        Contender etcd = run.programs().theirs("etcd");
         try (ApiStore store = ApiStore.start(etcd, folder.resolve("etcd"));
-                ApiProcess server = store.serve(make, folder.resolve("server"), pki, loops)) {
+                ApiProcess server =
+                        store.serve(contender, folder.resolve("server"), run.pki(), run.loops())) {
             ApiObjects.createNamespace(server, NAMESPACE);
             try (ApiRequests clients = new ApiRequests(server)) {
-                return clients.runFor(
-                        ApiObjects.configMaps(NAMESPACE), FirstSeconds.MILLIS, server::cpuMicros);
+                return clients.runFor(ApiObjects.configMaps(NAMESPACE), millis, server::cpuMicros);
             }
         }
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Reads a process's figures from Linux's /proc. */
 public final class Proc {
@@ -19,7 +20,7 @@ public final class Proc {
     public static double cpuMicros(long pid) {
         String stat = read(pid, "stat");
         // The name is in parentheses and may contain anything, so look for the last one.
-        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
+        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
         return (Long.parseLong(fields[UTIME]) + Long.parseLong(fields[STIME])) * MICROS_A_TICK;
     }
 
@@ -33,6 +34,28 @@ public final class Proc {
                         .orElseThrow(
                                 () -> new IllegalStateException("process " + pid + " has no VmRSS"))
                 / 1024.0;
+    }
+
+    /** The processors, the memory, the JDK and the kernel. */
+    public static String machine() throws IOException {
+        return "%d processors (%s), %.0f GiB of memory, JDK %s, Linux %s"
+                .formatted(
+                        Runtime.getRuntime().availableProcessors(),
+                        field("cpuinfo", "model name").orElse(System.getProperty("os.arch")),
+                        Double.parseDouble(
+                                        field("meminfo", "MemTotal")
+                                                .orElseThrow()
+                                                .replace("kB", ""))
+                                / (1 << 20),
+                        Runtime.version(),
+                        System.getProperty("os.version").split("-", 2)[0]);
+    }
+
+    private static Optional<String> field(String file, String name) throws IOException {
+        return Files.readAllLines(Path.of("/proc", file)).stream()
+                .filter(line -> line.startsWith(name))
+                .map(line -> line.split(":", 2)[1].strip())
+                .findFirst();
     }
 
     private static String read(long pid, String name) {

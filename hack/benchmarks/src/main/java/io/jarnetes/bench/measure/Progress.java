@@ -7,6 +7,11 @@ import java.util.concurrent.TimeUnit;
 public final class Progress {
     private Progress() {}
 
+    public static void fail(String what, Throwable why) {
+        say(what + " has failed");
+        why.printStackTrace();
+    }
+
     public static void say(String what) {
         long millis = ManagementFactory.getRuntimeMXBean().getUptime();
         System.err.println(TimeUnit.MILLISECONDS.toSeconds(millis) + " s: " + what);

@@ -1,7 +1,4 @@
-/**
- * What all measurements share: the programs to compare, latencies, the figures of processes, and
- * the table of results.
- */
+/** What all measurements share: the options and programs of a run, latencies, and processes. */
 @NullMarked
 package io.jarnetes.bench.measure;
 

@@ -3,13 +3,13 @@ package io.jarnetes.bench.measure;
 import java.util.List;
 
 /**
- * An etcd program, ours or upstream's, that accepts etcd's flags.
+ * A program that is measured, ours or upstream's.
  *
  * @param name as tables call it
  * @param command the words before the flags
  */
-public record Make(String name, List<String> command) {
-    public Make {
+public record Contender(String name, List<String> command) {
+    public Contender {
         command = List.copyOf(command);
     }
 }

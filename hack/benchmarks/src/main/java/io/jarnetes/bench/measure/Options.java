@@ -1,0 +1,120 @@
+package io.jarnetes.bench.measure;
+
+import io.jarnetes.bench.report.Section;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The command line of hack/bench. */
+public final class Options {
+    /** The Pods of one Deployment in a full run. */
+    public static final int POD_STEP = 500;
+
+    private final List<Section> sections;
+    private final Set<String> switches = new HashSet<>();
+    private final Map<String, Integer> numbers = new HashMap<>();
+    private @Nullable Path peer;
+
+    /**
+     * @throws IllegalArgumentException with a sentence for the user
+     */
+    public Options(List<String> args) {
+        List<String> names = new ArrayList<>();
+        for (Iterator<String> words = args.iterator(); words.hasNext(); ) {
+            String word = words.next();
+            switch (word) {
+                case "--check", "--short", "--smoke", "--prepare" -> switches.add(word);
+                case "--runs", "--objects", "--pods", "--large" ->
+                        numbers.put(word, parseNumber(word, value(word, words)));
+                case "--peer" -> peer = executable(value(word, words));
+                default -> names.add(word);
+            }
+        }
+        sections =
+                names.isEmpty() && !switches.isEmpty() ? List.of(Section.values()) : choose(names);
+    }
+
+    private static List<Section> choose(List<String> names) {
+        List<Section> all = List.of(Section.values());
+        String area = names.isEmpty() ? "" : names.getFirst();
+        List<Section> ofArea = all.stream().filter(each -> each.area().equals(area)).toList();
+        require(
+                !ofArea.isEmpty(),
+                "usage: hack/bench [AREA [PART...]] [--check] [--short] [--peer PATH]; areas: "
+                        + String.join(" ", areasOf(all)));
+        List<String> known = ofArea.stream().map(Section::part).toList();
+        List<String> parts = names.size() == 1 ? known : names.subList(1, names.size());
+        String hint =
+                known.size() == 1 ? "" : "; parts of " + area + ": " + String.join(" ", known);
+        parts.forEach(part -> require(known.contains(part), "unknown argument " + part + hint));
+        return ofArea.stream().filter(each -> parts.contains(each.part())).toList();
+    }
+
+    private static String value(String flag, Iterator<String> words) {
+        require(words.hasNext(), flag + " needs a value");
+        return words.next();
+    }
+
+    private static int parseNumber(String flag, String text) {
+        boolean pods = flag.equals("--pods") || flag.equals("--large");
+        int least = pods ? 2 * POD_STEP : flag.equals("--objects") ? 100 : 1;
+        int number = text.matches("[0-9]{1,6}") ? Integer.parseInt(text) : 0;
+        require(number >= least, flag + " " + text + ": must be from " + least + " to 999999");
+        require(
+                !pods || number % POD_STEP == 0,
+                flag + " " + text + ": must be a multiple of " + POD_STEP);
+        return number;
+    }
+
+    private static Path executable(String text) {
+        Path path = Path.of(text).toAbsolutePath();
+        require(
+                Files.isRegularFile(path) && Files.isExecutable(path),
+                "--peer " + text + ": this isn't an executable file");
+        return path;
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+
+    private static List<String> areasOf(List<Section> sections) {
+        return sections.stream().map(Section::area).distinct().toList();
+    }
+
+    public List<String> areas() {
+        return areasOf(sections);
+    }
+
+    public List<Section> sections() {
+        return sections;
+    }
+
+    public boolean has(String flag) {
+        return switches.contains(flag) || numbers.containsKey(flag);
+    }
+
+    public int number(String flag, int otherwise) {
+        return numbers.getOrDefault(flag, otherwise);
+    }
+
+    /** Another kube-apiserver than that of hack/lib/peers. */
+    public Optional<Path> peer() {
+        return Optional.ofNullable(peer);
+    }
+
+    /** Chooses between the values for a full run, for --short, and for --smoke. */
+    public <T> T size(T full, T brief, T smoke) {
+        return has("--smoke") ? smoke : has("--short") ? brief : full;
+    }
+}

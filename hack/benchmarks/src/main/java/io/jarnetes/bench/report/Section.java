@@ -1,0 +1,53 @@
+package io.jarnetes.bench.report;
+
+/** The sections of RESULTS.md, in their order. Each is an area of hack/bench, or a part of one. */
+public enum Section {
+    STARTUP("startup", "", "Start-up"),
+    IDLE("idle", "", "When nothing happens"),
+    SCHEDULER("scheduler", "", "Pods in thousands"),
+    DEFINITIONS("definitions", "", "Many CustomResourceDefinitions"),
+    TESTING("testing", "", "Java tests"),
+    ETCDCTL("etcdctl", "", "etcdctl"),
+    REQUESTS("apiserver", "requests", "API server: requests"),
+    LISTS("apiserver", "lists", "API server: lists"),
+    WATCHES("apiserver", "watches", "API server: watches"),
+    FIRST_CREATIONS("first-seconds", "apiserver", "API server: the first seconds"),
+    FIRST_PUTS("first-seconds", "etcd", "etcd: the first seconds"),
+    WRITES("cluster", "one", "etcd: writes to one member"),
+    READS("cluster", "reads", "etcd: reads from one member"),
+    TOGETHER("cluster", "together", "etcd: three members in one JVM"),
+    THREE("cluster", "three", "etcd: three members"),
+    FAILOVER("cluster", "fail", "etcd: failover"),
+    STORES("storage", "process", "Storage: without a server"),
+    LARGE("storage", "large", "Storage: a large database"),
+    RANGES("storage", "ranges", "Storage: ranges"),
+    MAINTENANCE("storage", "shade", "Storage: compaction and defragmentation");
+
+    private final String area;
+    private final String part;
+    private final String heading;
+
+    Section(String area, String part, String heading) {
+        this.area = area;
+        this.part = part;
+        this.heading = heading;
+    }
+
+    public String area() {
+        return area;
+    }
+
+    /** Empty if the area has no parts. */
+    public String part() {
+        return part;
+    }
+
+    public String heading() {
+        return heading;
+    }
+
+    /** The command that measures only this section. */
+    public String command() {
+        return ("hack/bench " + area + " " + part).strip();
+    }
+}

@@ -1,0 +1,51 @@
+package io.jarnetes.bench.measure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.jarnetes.bench.report.Section;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class OptionsTest {
+    private static Options parse(String line) {
+        return new Options(List.of(line.split(" ")));
+    }
+
+    @Test
+    void areasAndPartsChooseSections() {
+        assertThat(parse("--check --peer " + Programs.JAVA).sections())
+                .containsExactly(Section.values());
+        assertThat(parse("cluster fail --check one").sections())
+                .containsExactly(Section.WRITES, Section.FAILOVER);
+        assertThat(parse("apiserver --objects 100").sections()).hasSize(3);
+        for (Section section : Section.values()) {
+            assertThat(parse(section.command().replace("hack/bench ", "")).sections())
+                    .containsExactly(section);
+        }
+    }
+
+    @Test
+    void flagsChooseSizes() {
+        assertThat(parse("startup --runs 9").number("--runs", 5)).isEqualTo(9);
+        assertThat(parse("idle").size("full", "short", "smoke")).isEqualTo("full");
+        assertThat(parse("--short").size("full", "short", "smoke")).isEqualTo("short");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "nothing,areas: startup idle",
+        "storage one,parts of storage: process",
+        "idle --fast,unknown argument --fast",
+        "startup --runs,needs a value",
+        "startup --runs x,from 1 to",
+        "apiserver --objects 99,from 100 to",
+        "scheduler --pods 1200,multiple of 500",
+        "apiserver --peer src,executable file"
+    })
+    void mistakesAreExplained(String line, String message) {
+        assertThatThrownBy(() -> parse(line)).hasMessageContaining(message);
+    }
+}
