@@ -1,6 +1,5 @@
 package io.jarnetes.node;
 
-import io.jarnetes.base.flags.GoValues;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.OwnerReference;
@@ -8,6 +7,7 @@ import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.parts.Container;
 import io.jarnetes.kubemodel.parts.ContainerStatus;
+import io.jarnetes.text.GoDuration;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -184,7 +184,7 @@ final class PodLifecycle {
         String after = pod.annotation(EXIT_AFTER);
         if (!after.isEmpty()) {
             try {
-                return GoValues.duration(after);
+                return GoDuration.parse(after);
             } catch (IllegalArgumentException e) {
                 return null;
             }

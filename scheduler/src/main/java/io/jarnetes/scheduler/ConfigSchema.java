@@ -1,7 +1,7 @@
 package io.jarnetes.scheduler;
 
-import io.jarnetes.base.flags.GoValues;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoDuration;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -137,7 +137,7 @@ final class ConfigSchema {
 
     private static boolean duration(String text) throws IOException {
         try {
-            var unused = GoValues.duration(text);
+            var unused = GoDuration.parse(text);
             return true;
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);

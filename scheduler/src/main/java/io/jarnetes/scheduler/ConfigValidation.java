@@ -1,7 +1,7 @@
 package io.jarnetes.scheduler;
 
-import io.jarnetes.base.flags.GoValues;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoDuration;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,7 +80,7 @@ final class ConfigValidation {
             // Upstream's message shows the value of renewDeadline here.
             invalid(
                     "leaderElection.leaseDuration",
-                    quoted(GoValues.text(renew)),
+                    quoted(GoDuration.format(renew)),
                     "must be greater than `RenewDeadline`");
         }
         String lock = Trees.scalar(tree, "resourceLock");
@@ -95,7 +95,7 @@ final class ConfigValidation {
     /** The duration in a field; upstream's default if it is zero or missing. */
     private static Duration duration(JsonNode tree, String field, int seconds) {
         String text = Trees.scalar(tree, field);
-        Duration given = text.isEmpty() ? Duration.ZERO : GoValues.duration(text);
+        Duration given = text.isEmpty() ? Duration.ZERO : GoDuration.parse(text);
         return given.isZero() ? Duration.ofSeconds(seconds) : given;
     }
 
@@ -103,7 +103,7 @@ final class ConfigValidation {
         if (value.isNegative()) {
             invalid(
                     "leaderElection." + field,
-                    quoted(GoValues.text(value)),
+                    quoted(GoDuration.format(value)),
                     "must be greater than zero");
         }
     }

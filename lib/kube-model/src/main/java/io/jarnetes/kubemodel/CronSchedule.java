@@ -1,6 +1,6 @@
 package io.jarnetes.kubemodel;
 
-import io.jarnetes.base.flags.GoValues;
+import io.jarnetes.text.GoDuration;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,7 +92,7 @@ public final class CronSchedule {
     private static Duration every(String descriptor) {
         Duration every;
         try {
-            every = GoValues.duration(descriptor.substring(EVERY.length()));
+            every = GoDuration.parse(descriptor.substring(EVERY.length()));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "failed to parse duration " + descriptor + ": " + e.getMessage(), e);

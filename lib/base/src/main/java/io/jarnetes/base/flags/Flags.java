@@ -1,5 +1,6 @@
 package io.jarnetes.base.flags;
 
+import io.jarnetes.text.GoDuration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -89,7 +90,7 @@ public final class Flags {
 
     /** Go's durations: {@code 1h2m3.5s}, {@code 100ms}. */
     public Flag<Duration> duration(String name, Duration initial, String usage) {
-        return add(name, "duration", initial, usage, (was, first, word) -> GoValues.duration(word));
+        return add(name, "duration", initial, usage, (was, first, word) -> GoDuration.parse(word));
     }
 
     /** Comma separated; a repeated flag adds. */
@@ -355,7 +356,7 @@ public final class Flags {
         if (!plain && !initial.equals(Map.of())) {
             String shown =
                     initial instanceof Duration duration
-                            ? GoValues.text(duration)
+                            ? GoDuration.format(duration)
                             : String.valueOf(initial).replace(", ", ",");
             text.append(" (default ")
                     .append(initial instanceof String ? '"' + shown + '"' : shown)

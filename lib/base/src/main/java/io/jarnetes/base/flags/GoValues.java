@@ -1,35 +1,10 @@
 package io.jarnetes.base.flags;
 
-import java.math.BigDecimal;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/** Values as Go's strconv and time packages read and write them, with their error texts. */
+/** Values as Go's strconv reads them, with its error texts. */
 public final class GoValues {
-
-    private static final Pattern PART = Pattern.compile("([0-9]*\\.?[0-9]*)(ns|us|µs|μs|ms|s|m|h)");
-    private static final Pattern LOOSE_PART = Pattern.compile("([0-9]*\\.?[0-9]*)([^0-9.]*)");
-    private static final Map<String, Long> UNIT_NANOS =
-            Map.of(
-                    "ns",
-                    1L,
-                    "us",
-                    1_000L,
-                    "µs",
-                    1_000L,
-                    "μs",
-                    1_000L,
-                    "ms",
-                    1_000_000L,
-                    "s",
-                    1_000_000_000L,
-                    "m",
-                    60_000_000_000L,
-                    "h",
-                    3_600_000_000_000L);
 
     private GoValues() {}
 
@@ -79,67 +54,6 @@ public final class GoValues {
         } catch (NumberFormatException e) {
             throw syntax("ParseFloat", word);
         }
-    }
-
-    /**
-     * Go's {@code time.ParseDuration}.
-     *
-     * @throws IllegalArgumentException with Go's text
-     */
-    public static Duration duration(String word) {
-        String rest = word;
-        boolean negative = rest.startsWith("-");
-        if (negative || rest.startsWith("+")) {
-            rest = rest.substring(1);
-        }
-        if (rest.equals("0")) {
-            return Duration.ZERO;
-        }
-        Matcher part = PART.matcher(rest);
-        BigDecimal nanos = BigDecimal.ZERO;
-        int at = 0;
-        while (at < rest.length() && part.find(at) && part.start() == at) {
-            String number = part.group(1);
-            if (number.isEmpty() || number.equals(".")) {
-                break;
-            }
-            Long unit = UNIT_NANOS.get(part.group(2));
-            nanos =
-                    nanos.add(
-                            new BigDecimal(number)
-                                    .multiply(BigDecimal.valueOf(unit == null ? 0 : unit)));
-            at = part.end();
-        }
-        if (rest.isEmpty() || at < rest.length()) {
-            throw new IllegalArgumentException(complaint(rest) + " \"" + word + "\"");
-        }
-        long value = nanos.longValue();
-        return Duration.ofNanos(negative ? -value : value);
-    }
-
-    /** The first mistake that Go finds in the text. */
-    private static String complaint(String text) {
-        Matcher part = LOOSE_PART.matcher(text);
-        int at = 0;
-        while (at < text.length() && part.find(at)) {
-            if (part.group(1).matches("\\.?")) {
-                break;
-            }
-            String unit = part.group(2);
-            if (unit.isEmpty()) {
-                return "time: missing unit in duration";
-            }
-            if (!UNIT_NANOS.containsKey(unit)) {
-                return "time: unknown unit \"" + unit + "\" in duration";
-            }
-            at = part.end();
-        }
-        return "time: invalid duration";
-    }
-
-    /** Go's text of a duration: {@code 1m30s}, {@code 1.5s}, {@code 100ms}. */
-    public static String text(Duration value) {
-        return io.jarnetes.base.log.Durations.text(value);
     }
 
     static Map<String, String> pairs(String word) {

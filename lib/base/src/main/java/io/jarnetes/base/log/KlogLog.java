@@ -1,5 +1,6 @@
 package io.jarnetes.base.log;
 
+import io.jarnetes.text.JsonQuote;
 import java.io.OutputStream;
 import java.time.Clock;
 import java.time.ZoneId;
@@ -69,7 +70,7 @@ public final class KlogLog implements Log {
         line.append(TIME.format(clock.instant().atZone(ZoneId.systemDefault())));
         line.append(String.format(" %7d ", ProcessHandle.current().pid()));
         line.append(caller).append("] ");
-        LogValue.quoted(line, message);
+        JsonQuote.appendMinimal(line, message);
         textPairs(line, bound);
         textPairs(line, pairs);
         line.append('\n');

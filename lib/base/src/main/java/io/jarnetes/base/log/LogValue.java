@@ -1,5 +1,7 @@
 package io.jarnetes.base.log;
 
+import io.jarnetes.text.GoDuration;
+import io.jarnetes.text.JsonQuote;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -37,8 +39,8 @@ final class LogValue {
             case null -> line.append("null");
             case Number number -> line.append(number);
             case Boolean flag -> line.append(flag);
-            case Duration duration -> quoted(line, duration(duration));
-            case Throwable failure -> quoted(line, message(failure));
+            case Duration duration -> JsonQuote.appendMinimal(line, GoDuration.format(duration));
+            case Throwable failure -> JsonQuote.appendMinimal(line, message(failure));
             case Collection<?> items -> {
                 line.append('[');
                 String comma = "";
@@ -54,37 +56,15 @@ final class LogValue {
                 String comma = "";
                 for (Map.Entry<?, ?> entry : map.entrySet()) {
                     line.append(comma);
-                    quoted(line, String.valueOf(entry.getKey()));
+                    JsonQuote.appendMinimal(line, String.valueOf(entry.getKey()));
                     line.append(':');
                     json(line, entry.getValue());
                     comma = ",";
                 }
                 line.append('}');
             }
-            default -> quoted(line, value.toString());
+            default -> JsonQuote.appendMinimal(line, value.toString());
         }
-    }
-
-    static void quoted(StringBuilder line, String text) {
-        line.append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '"' -> line.append("\\\"");
-                case '\\' -> line.append("\\\\");
-                case '\n' -> line.append("\\n");
-                case '\r' -> line.append("\\r");
-                case '\t' -> line.append("\\t");
-                default -> {
-                    if (c < 0x20) {
-                        line.append(String.format("\\u%04x", (int) c));
-                    } else {
-                        line.append(c);
-                    }
-                }
-            }
-        }
-        line.append('"');
     }
 
     /**
@@ -94,42 +74,6 @@ final class LogValue {
     static String message(Throwable failure) {
         String text = failure.getMessage();
         return text == null || text.isEmpty() ? failure.getClass().getSimpleName() : text;
-    }
-
-    /** As Go's time.Duration prints: {@code 1.5s}, {@code 250ms}, {@code 2m0s}. */
-    static String duration(Duration value) {
-        long nanos = value.toNanos();
-        if (nanos == 0) {
-            return "0s";
-        }
-        String sign = nanos < 0 ? "-" : "";
-        long abs = Math.abs(nanos);
-        if (abs < 1_000) {
-            return sign + abs + "ns";
-        }
-        if (abs < 1_000_000) {
-            return sign + fraction(abs, 1_000) + "µs";
-        }
-        if (abs < 1_000_000_000) {
-            return sign + fraction(abs, 1_000_000) + "ms";
-        }
-        long minutes = abs / 60_000_000_000L;
-        String seconds = fraction(abs % 60_000_000_000L, 1_000_000_000) + "s";
-        if (minutes == 0) {
-            return sign + seconds;
-        }
-        if (minutes < 60) {
-            return sign + minutes + "m" + seconds;
-        }
-        return sign + minutes / 60 + "h" + minutes % 60 + "m" + seconds;
-    }
-
-    private static String fraction(long nanos, long unit) {
-        java.math.BigDecimal value =
-                java.math.BigDecimal.valueOf(nanos)
-                        .divide(java.math.BigDecimal.valueOf(unit))
-                        .stripTrailingZeros();
-        return value.toPlainString();
     }
 
     /** Writes the whole line at once. A program doesn't stop because its log can't be written. */

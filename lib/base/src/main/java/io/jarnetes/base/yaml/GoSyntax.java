@@ -1,6 +1,6 @@
 package io.jarnetes.base.yaml;
 
-import io.jarnetes.base.GoQuote;
+import io.jarnetes.text.GoQuote;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.jarnetes.base.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.text.GoDuration;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -69,8 +70,8 @@ class LogTest {
 
     @Test
     void durationsAreWrittenAsInGo() {
-        assertThat(LogValue.duration(Duration.ofSeconds(5400))).isEqualTo("1h30m0s");
-        assertThat(LogValue.duration(Duration.ofNanos(1_500_000))).isEqualTo("1.5ms");
-        assertThat(LogValue.duration(Duration.ZERO)).isEqualTo("0s");
+        assertThat(GoDuration.format(Duration.ofSeconds(5400))).isEqualTo("1h30m0s");
+        assertThat(GoDuration.format(Duration.ofNanos(1_500_000))).isEqualTo("1.5ms");
+        assertThat(GoDuration.format(Duration.ZERO)).isEqualTo("0s");
     }
 }

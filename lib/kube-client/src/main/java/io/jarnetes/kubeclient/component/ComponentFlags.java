@@ -4,11 +4,11 @@ import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.FlagException;
 import io.jarnetes.base.flags.Flags;
-import io.jarnetes.base.flags.GoValues;
 import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.tls.Pem;
 import io.jarnetes.base.tls.ProtocolFlags;
 import io.jarnetes.kubeclient.KubeConfig;
+import io.jarnetes.text.GoDuration;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -373,7 +373,7 @@ public final class ComponentFlags {
 
     private static Duration pickDuration(Flag<Duration> flag, @Nullable String other) {
         String text = flag.changed() || other == null ? "" : other;
-        Duration given = text.isEmpty() ? Duration.ZERO : GoValues.duration(text);
+        Duration given = text.isEmpty() ? Duration.ZERO : GoDuration.parse(text);
         return given.isZero() ? flag.get() : given;
     }
 

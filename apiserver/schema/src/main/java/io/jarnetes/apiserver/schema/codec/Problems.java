@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.schema.codec;
 
 import io.jarnetes.apiserver.schema.TypeSchema;
-import io.jarnetes.base.GoQuote;
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;

@@ -9,7 +9,9 @@ import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.SchemaFormat;
 import io.jarnetes.apiserver.schema.TypeSchema;
 import io.jarnetes.base.yaml.Nesting;
+import io.jarnetes.text.GoDuration;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -226,7 +228,7 @@ final class ProtoDecoder {
                     parts.number(1) == 1
                             ? NODES.stringNode(parts.text(3))
                             : NODES.numberNode((long) (int) parts.number(2));
-            case DURATION -> NODES.stringNode(GoDuration.format(parts.number(1)));
+            case DURATION -> NODES.stringNode(GoDuration.format(Duration.ofNanos(parts.number(1))));
             case RAW_OBJECT -> parts.json();
             case ANY -> field.ref().isEmpty() ? parts.json() : any(field, parts);
             default -> throw new IllegalStateException("not a message type: " + field.type());

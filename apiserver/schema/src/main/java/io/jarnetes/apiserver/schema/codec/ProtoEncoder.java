@@ -9,6 +9,7 @@ import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.SchemaFormat;
 import io.jarnetes.apiserver.schema.TypeSchema;
 import io.jarnetes.kubemodel.GoJson;
+import io.jarnetes.text.GoDuration;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Base64;
@@ -196,7 +197,7 @@ final class ProtoEncoder {
             case INT_OR_STRING -> intOrString(value);
             case RAW_OBJECT -> out.bytes(1, GoJson.compact(value));
             case ANY -> any(field, value);
-            case DURATION -> out.varint(1, GoDuration.parse(value.asString("0s")));
+            case DURATION -> out.varint(1, GoDuration.parse(value.asString("0s")).toNanos());
             default -> throw new IllegalStateException("not a message type: " + field.type());
         }
     }

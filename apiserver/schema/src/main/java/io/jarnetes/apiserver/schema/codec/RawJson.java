@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.schema.codec;
 
-import io.jarnetes.base.GoQuote;
 import io.jarnetes.base.yaml.Nesting;
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

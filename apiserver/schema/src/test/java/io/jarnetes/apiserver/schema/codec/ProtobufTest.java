@@ -10,7 +10,9 @@ import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.TypeSchema;
+import io.jarnetes.text.GoDuration;
 import java.io.ByteArrayOutputStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -198,6 +200,6 @@ class ProtobufTest {
         assertThat(GoDuration.format(GoDuration.parse("90s"))).isEqualTo("1m30s");
         assertThat(GoDuration.format(GoDuration.parse("1.5s"))).isEqualTo("1.5s");
         assertThat(GoDuration.format(GoDuration.parse("-250ms"))).isEqualTo("-250ms");
-        assertThat(GoDuration.format(0)).isEqualTo("0s");
+        assertThat(GoDuration.format(Duration.ZERO)).isEqualTo("0s");
     }
 }

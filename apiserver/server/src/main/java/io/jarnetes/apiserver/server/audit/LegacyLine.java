@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.audit;
 
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
@@ -35,7 +35,7 @@ final class LegacyLine {
     }
 
     private static String field(String name, String value) {
-        return " " + name + "=" + Quote.go(value);
+        return " " + name + "=" + GoQuote.of(value);
     }
 
     private static String or(String text, String otherwise) {
@@ -44,6 +44,8 @@ final class LegacyLine {
 
     private static String groups(JsonNode user, String none) {
         List<String> groups = Trees.texts(user, "groups");
-        return groups.isEmpty() ? none : String.join(",", groups.stream().map(Quote::go).toList());
+        return groups.isEmpty()
+                ? none
+                : String.join(",", groups.stream().map(GoQuote::of).toList());
     }
 }

@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.authorization;
 
 import io.jarnetes.apiserver.server.authentication.UserInfo;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -33,11 +33,11 @@ record Binding(
 
         String describe(String bindingNamespace) {
             if (!kind.equals("ServiceAccount")) {
-                return kind + " " + Quote.go(name);
+                return kind + " " + GoQuote.of(name);
             }
             return kind
                     + " "
-                    + Quote.go(name + "/" + (namespace.isEmpty() ? bindingNamespace : namespace));
+                    + GoQuote.of(name + "/" + (namespace.isEmpty() ? bindingNamespace : namespace));
         }
     }
 
@@ -65,11 +65,11 @@ record Binding(
         String kind = namespace.isEmpty() ? "ClusterRoleBinding " : "RoleBinding ";
         String whole = namespace.isEmpty() ? name : name + "/" + namespace;
         return kind
-                + Quote.go(whole)
+                + GoQuote.of(whole)
                 + " of "
                 + roleKind
                 + " "
-                + Quote.go(roleName)
+                + GoQuote.of(roleName)
                 + " to "
                 + subject.describe(namespace);
     }

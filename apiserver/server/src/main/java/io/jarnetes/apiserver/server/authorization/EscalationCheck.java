@@ -4,8 +4,8 @@ import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -104,7 +104,7 @@ public final class EscalationCheck {
         compact(missing).forEach(rule -> texts.add(rule.compact()));
         String message =
                 "user "
-                        + Quote.go(user.name())
+                        + GoQuote.of(user.name())
                         + " (groups="
                         + PolicyRule.goList(user.groups())
                         + ") is attempting to grant RBAC permissions not currently held:\n"

@@ -3,8 +3,8 @@ package io.jarnetes.apiserver.server.authorization;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.ApiStatus;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.apiserver.server.errors.StatusDetails;
+import io.jarnetes.text.GoQuote;
 import java.util.List;
 
 /** The error for requests that aren't allowed, exactly as upstream words it. */
@@ -31,7 +31,7 @@ public final class Forbidden {
         } else if (name.isEmpty()) {
             what = resource + " is forbidden";
         } else {
-            what = resource + " " + Quote.go(name) + " is forbidden";
+            what = resource + " " + GoQuote.of(name) + " is forbidden";
         }
         StatusDetails details =
                 new StatusDetails(
@@ -40,19 +40,20 @@ public final class Forbidden {
     }
 
     private static String sentence(Attributes attributes) {
-        String who = "User " + Quote.go(attributes.user().name()) + " cannot " + attributes.verb();
+        String who =
+                "User " + GoQuote.of(attributes.user().name()) + " cannot " + attributes.verb();
         if (!attributes.resourceRequest()) {
-            return who + " path " + Quote.go(attributes.path());
+            return who + " path " + GoQuote.of(attributes.path());
         }
         String what =
                 " resource "
-                        + Quote.go(attributes.combinedResource())
+                        + GoQuote.of(attributes.combinedResource())
                         + " in API group "
-                        + Quote.go(attributes.apiGroup());
+                        + GoQuote.of(attributes.apiGroup());
         String where =
                 attributes.namespace().isEmpty()
                         ? " at the cluster scope"
-                        : " in the namespace " + Quote.go(attributes.namespace());
+                        : " in the namespace " + GoQuote.of(attributes.namespace());
         return who + what + where;
     }
 

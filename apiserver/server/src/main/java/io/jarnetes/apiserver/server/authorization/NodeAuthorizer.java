@@ -2,9 +2,9 @@ package io.jarnetes.apiserver.server.authorization;
 
 import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Lease;
+import io.jarnetes.text.GoQuote;
 import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
@@ -51,7 +51,7 @@ public final class NodeAuthorizer implements Authorizer {
         String node = asked.user().nodeName();
         if (node.isEmpty()) {
             return asked.user().name().startsWith("system:node:")
-                    ? Decision.noOpinion("unknown node for user " + Quote.go(asked.user().name()))
+                    ? Decision.noOpinion("unknown node for user " + GoQuote.of(asked.user().name()))
                     : Decision.noOpinion("");
         }
         if (asked.resourceRequest()) {

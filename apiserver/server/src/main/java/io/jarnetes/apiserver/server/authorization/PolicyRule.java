@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.authorization;
 
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -169,6 +169,6 @@ public record PolicyRule(
 
     /** Go's {@code %q} of a list. */
     static String goList(List<String> values) {
-        return "[" + String.join(" ", values.stream().map(Quote::go).toList()) + "]";
+        return "[" + String.join(" ", values.stream().map(GoQuote::of).toList()) + "]";
     }
 }

@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.config;
 
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -70,9 +70,9 @@ public final class ConfigFormat {
         if (!Trees.text(tree, "kind").equals(kind) || !versions.contains(version)) {
             throw new IllegalArgumentException(
                     "no kind "
-                            + Quote.go(Trees.text(tree, "kind"))
+                            + GoQuote.of(Trees.text(tree, "kind"))
                             + " is registered for version "
-                            + Quote.go(version)
+                            + GoQuote.of(version)
                             + " here; expected "
                             + kind
                             + " of "
@@ -96,7 +96,7 @@ public final class ConfigFormat {
             String type = types.get(shape + field.getKey());
             JsonNode value = field.getValue();
             if (type == null) {
-                errors.add("unknown field " + Quote.go(at));
+                errors.add("unknown field " + GoQuote.of(at));
             } else if (!value.isNull()) {
                 check(value, type, at, shape + field.getKey(), errors);
             }

@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.config;
 
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +54,7 @@ public final class FollowedConfig<T> implements Supplier<T>, AutoCloseable {
     }
 
     private String failure(String why) {
-        return "failed to load " + what + " from file " + Quote.go(file.toString()) + ": " + why;
+        return "failed to load " + what + " from file " + GoQuote.of(file.toString()) + ": " + why;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.errors;
 
 import io.jarnetes.apiserver.schema.GroupResource;
+import io.jarnetes.text.GoQuote;
 import java.util.List;
 
 /**
@@ -36,7 +37,8 @@ public final class ApiException extends RuntimeException {
     }
 
     public static ApiException notFound(GroupResource resource, String name) {
-        return of(404, "NotFound", resource, name, resource + " " + Quote.go(name) + " not found");
+        return of(
+                404, "NotFound", resource, name, resource + " " + GoQuote.of(name) + " not found");
     }
 
     /** For a path that doesn't name a served resource. */
@@ -50,7 +52,7 @@ public final class ApiException extends RuntimeException {
     }
 
     public static ApiException alreadyExists(GroupResource resource, String name) {
-        String message = resource + " " + Quote.go(name) + " already exists";
+        String message = resource + " " + GoQuote.of(name) + " already exists";
         return of(409, "AlreadyExists", resource, name, message);
     }
 
@@ -60,7 +62,7 @@ public final class ApiException extends RuntimeException {
         String message =
                 resource
                         + " "
-                        + Quote.go(name)
+                        + GoQuote.of(name)
                         + " already exists, the server was not able to generate a unique name for"
                         + " the object";
         StatusDetails details = StatusDetails.of(resource, name).retryAfter(retryAfterSeconds);
@@ -69,7 +71,12 @@ public final class ApiException extends RuntimeException {
 
     public static ApiException conflict(GroupResource resource, String name, String why) {
         String message =
-                "Operation cannot be fulfilled on " + resource + " " + Quote.go(name) + ": " + why;
+                "Operation cannot be fulfilled on "
+                        + resource
+                        + " "
+                        + GoQuote.of(name)
+                        + ": "
+                        + why;
         return of(409, "Conflict", resource, name, message);
     }
 
@@ -86,7 +93,7 @@ public final class ApiException extends RuntimeException {
      */
     public static ApiException invalid(
             String group, String kind, String name, List<FieldError> errors) {
-        String what = kind + (group.isEmpty() ? "" : "." + group) + " " + Quote.go(name);
+        String what = kind + (group.isEmpty() ? "" : "." + group) + " " + GoQuote.of(name);
         String why = Aggregate.text(errors);
         List<StatusCause> causes = errors.stream().map(FieldError::cause).toList();
         return new ApiException(
@@ -107,7 +114,7 @@ public final class ApiException extends RuntimeException {
 
     /** A refusal by admission or another policy: {@code pods "x" is forbidden: why}. */
     public static ApiException forbidden(GroupResource resource, String name, String why) {
-        String what = resource + (name.isEmpty() ? "" : " " + Quote.go(name));
+        String what = resource + (name.isEmpty() ? "" : " " + GoQuote.of(name));
         return of(403, "Forbidden", resource, name, what + " is forbidden: " + why);
     }
 

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.errors;
 
+import io.jarnetes.text.GoQuote;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +70,7 @@ public record FieldError(Type type, String field, @Nullable String value, String
                         ? ""
                         : "supported values: "
                                 + supported.stream()
-                                        .map(Quote::go)
+                                        .map(GoQuote::of)
                                         .collect(Collectors.joining(", "));
         return new FieldError(Type.NOT_SUPPORTED, field, print(value), detail);
     }
@@ -117,8 +118,8 @@ public record FieldError(Type type, String field, @Nullable String value, String
     private static String print(@Nullable Object value) {
         return switch (value) {
             case null -> "null";
-            case String text -> Quote.go(text);
-            case JsonNode node when node.isString() -> Quote.go(node.asString());
+            case String text -> GoQuote.of(text);
+            case JsonNode node when node.isString() -> GoQuote.of(node.asString());
             case JsonNode node -> node.toString();
             default -> value.toString();
         };

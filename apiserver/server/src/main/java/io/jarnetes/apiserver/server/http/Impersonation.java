@@ -6,7 +6,7 @@ import io.jarnetes.apiserver.server.authorization.Authorizer;
 import io.jarnetes.apiserver.server.authorization.Decision;
 import io.jarnetes.apiserver.server.authorization.Forbidden;
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.Quote;
+import io.jarnetes.text.GoQuote;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -139,7 +139,7 @@ final class Impersonation {
         }
         throw ApiException.badRequest(
                 "requested &user.DefaultInfo{Name:\"\", UID:"
-                        + Quote.go(uid)
+                        + GoQuote.of(uid)
                         + ", Groups:"
                         + goStrings(groups)
                         + ", Extra:"
@@ -172,7 +172,7 @@ final class Impersonation {
             return "[]string(nil)";
         }
         return "[]string{"
-                + String.join(", ", texts.stream().map(text -> Quote.go(text)).toList())
+                + String.join(", ", texts.stream().map(text -> GoQuote.of(text)).toList())
                 + "}";
     }
 
@@ -181,7 +181,7 @@ final class Impersonation {
             return "map[string][]string(nil)";
         }
         List<String> pairs = new ArrayList<>();
-        map.forEach((key, values) -> pairs.add(Quote.go(key) + ":" + goStrings(values)));
+        map.forEach((key, values) -> pairs.add(GoQuote.of(key) + ":" + goStrings(values)));
         return "map[string][]string{" + String.join(", ", pairs) + "}";
     }
 

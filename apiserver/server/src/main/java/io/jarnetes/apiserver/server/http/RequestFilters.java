@@ -23,9 +23,9 @@ import io.jarnetes.apiserver.server.flowcontrol.TooManyRequestsException;
 import io.jarnetes.apiserver.server.http.answers.Answers;
 import io.jarnetes.apiserver.server.http.answers.PathMux;
 import io.jarnetes.apiserver.server.http.answers.StatusEncoder;
-import io.jarnetes.base.flags.GoValues;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.metrics.Metrics;
+import io.jarnetes.text.GoDuration;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import jakarta.inject.Inject;
@@ -219,7 +219,7 @@ public final class RequestFilters implements Application {
         }
         Duration wish;
         try {
-            wish = GoValues.duration(asked);
+            wish = GoDuration.parse(asked);
         } catch (IllegalArgumentException e) {
             throw ApiException.badRequest(
                     "invalid timeout specified in the request URL - " + e.getMessage());

@@ -3,10 +3,10 @@ package io.jarnetes.apiserver.server.options;
 import io.jarnetes.apiserver.server.authentication.FrontProxyAuthenticator;
 import io.jarnetes.apiserver.server.authentication.jwt.JwtSettings;
 import io.jarnetes.apiserver.server.authentication.jwt.JwtTokens;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.base.tls.Pem;
+import io.jarnetes.text.GoQuote;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -98,14 +98,14 @@ final class AuthenticationFlags {
         }
         for (String algorithm : algorithms.get()) {
             if (!JwtTokens.ALGORITHMS.contains(algorithm)) {
-                errors.add("oidc: unsupported signing alg: " + Quote.go(algorithm));
+                errors.add("oidc: unsupported signing alg: " + GoQuote.of(algorithm));
             }
         }
         for (String claim : requiredClaims.get()) {
             if (claim.indexOf('=') < 0) {
                 errors.add(
                         "invalid argument "
-                                + Quote.go(claim)
+                                + GoQuote.of(claim)
                                 + " for \"--oidc-required-claim\" flag: malformed pair, expect"
                                 + " string=string");
             }
@@ -113,7 +113,7 @@ final class AuthenticationFlags {
         if (!List.of("v1", "v1beta1").contains(webhookVersion.get())) {
             errors.add(
                     "unsupported authentication webhook version "
-                            + Quote.go(webhookVersion.get())
+                            + GoQuote.of(webhookVersion.get())
                             + ", supported versions are \"v1\", \"v1beta1\"");
         }
     }

@@ -2,9 +2,9 @@ package io.jarnetes.apiserver.server.options;
 
 import io.jarnetes.apiserver.server.authorization.modes.AuthorizerFile;
 import io.jarnetes.apiserver.server.authorization.modes.WebhookSettings;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
+import io.jarnetes.text.GoQuote;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -57,13 +57,13 @@ final class AuthorizationFlags {
         }
         for (String each : modes()) {
             if (!AuthorizerFile.TYPES.contains(each)) {
-                errors.add("authorization-mode " + Quote.go(each) + " is not a valid mode");
+                errors.add("authorization-mode " + GoQuote.of(each) + " is not a valid mode");
             }
         }
         if (new HashSet<>(modes()).size() < modes().size()) {
             errors.add(
                     "authorization-mode ["
-                            + String.join(" ", modes().stream().map(Quote::go).toList())
+                            + String.join(" ", modes().stream().map(GoQuote::of).toList())
                             + "] has mode specified more than once");
         }
         file(errors, policyFile, "ABAC", "policy");
@@ -71,7 +71,7 @@ final class AuthorizationFlags {
         if (!List.of("v1", "v1beta1").contains(webhookVersion.get())) {
             errors.add(
                     "unsupported webhook authorizer version "
-                            + Quote.go(webhookVersion.get())
+                            + GoQuote.of(webhookVersion.get())
                             + ", supported versions are \"v1\", \"v1beta1\"");
         }
     }

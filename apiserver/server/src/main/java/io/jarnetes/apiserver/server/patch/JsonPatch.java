@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.patch;
 
 import io.jarnetes.apiserver.server.patch.PatchException.Kind;
-import io.jarnetes.base.GoQuote;
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

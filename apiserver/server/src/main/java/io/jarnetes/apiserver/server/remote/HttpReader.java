@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.remote;
 
-import io.jarnetes.base.GoQuote;
+import io.jarnetes.text.GoQuote;
 import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.IOException;

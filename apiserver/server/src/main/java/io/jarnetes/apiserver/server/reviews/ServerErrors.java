@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.reviews;
 
-import io.jarnetes.base.GoQuote;
+import io.jarnetes.text.GoQuote;
 
 /** Client-go's message for an error response that isn't a {@code Status}. */
 final class ServerErrors {

@@ -2,8 +2,8 @@ package io.jarnetes.apiserver.server.reviews;
 
 import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.remote.RemoteServer;
-import io.jarnetes.base.GoQuote;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

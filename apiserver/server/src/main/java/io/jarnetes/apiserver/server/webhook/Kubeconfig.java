@@ -1,12 +1,12 @@
 package io.jarnetes.apiserver.server.webhook;
 
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.base.tls.Pem;
 import io.jarnetes.base.tls.SocketTls;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,7 +57,7 @@ record Kubeconfig(String server, String name, SocketTls tls, String authorizatio
                 }
             }
             throw new IllegalArgumentException(
-                    file + ": " + field + " " + Quote.go(name) + " does not exist");
+                    file + ": " + field + " " + GoQuote.of(name) + " does not exist");
         }
 
         private Kubeconfig connection(JsonNode cluster, JsonNode user) throws IOException {
@@ -66,7 +66,7 @@ record Kubeconfig(String server, String name, SocketTls tls, String authorizatio
                 throw new IllegalArgumentException(
                         file
                                 + ": the server "
-                                + Quote.go(server)
+                                + GoQuote.of(server)
                                 + " must be an http or https URL");
             }
             String authority = data(cluster, "certificate-authority");

@@ -3,7 +3,7 @@ package io.jarnetes.etcd.ctl.client;
 import io.jarnetes.base.SrvRecords;
 import io.jarnetes.base.SrvRecords.Server;
 import io.jarnetes.etcd.ctl.command.ExitException;
-import io.jarnetes.etcd.ctl.text.Quote;
+import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -45,7 +45,8 @@ public record SrvEndpoints(String domain, String service, boolean insecure) {
             if (insecure || server.scheme().equals("https")) {
                 found.add(server.url());
             } else {
-                err.println("ignoring discovered insecure endpoint " + Quote.quote(server.url()));
+                err.println(
+                        "ignoring discovered insecure endpoint " + GoQuote.ofBytes(server.url()));
             }
         }
         return found;

@@ -1,7 +1,7 @@
 package io.jarnetes.etcd.ctl.command;
 
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.base.flags.GoValues;
+import io.jarnetes.text.GoDuration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -142,7 +142,7 @@ public final class Usage {
             return "";
         }
         if (value instanceof Duration time) {
-            return " (default " + GoValues.text(time) + ")";
+            return " (default " + GoDuration.format(time) + ")";
         }
         return " (default " + (value instanceof String ? "\"" + value + "\"" : value) + ")";
     }

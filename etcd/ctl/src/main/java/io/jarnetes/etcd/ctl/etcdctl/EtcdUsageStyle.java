@@ -1,12 +1,12 @@
 package io.jarnetes.etcd.ctl.etcdctl;
 
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.base.flags.GoValues;
 import io.jarnetes.etcd.ctl.command.Command;
 import io.jarnetes.etcd.ctl.command.UsageStyle;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
-import io.jarnetes.etcd.ctl.text.Quote;
 import io.jarnetes.etcd.ctl.text.Tabs;
+import io.jarnetes.text.GoDuration;
+import io.jarnetes.text.GoQuote;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -106,8 +106,8 @@ record EtcdUsageStyle(Tool tool) implements UsageStyle {
         String initial =
                 switch (flag.defaultValue()) {
                     case Boolean on -> "[=" + on + "]";
-                    case String word -> "=" + Quote.quote(word);
-                    case Duration time -> "=" + GoValues.text(time);
+                    case String word -> "=" + GoQuote.ofBytes(word);
+                    case Duration time -> "=" + GoDuration.format(time);
                     case List<?> words -> "=" + String.valueOf(words).replace(", ", ",");
                     default -> "=" + flag.defaultValue();
                 };

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.jarnetes.text.JsonQuote;
 import java.math.BigInteger;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -40,7 +41,7 @@ public final class Json {
                 String comma = "";
                 for (Map.Entry<?, ?> entry : map.entrySet()) {
                     text.append(comma);
-                    quoted(text, String.valueOf(entry.getKey()));
+                    text.append(JsonQuote.ofBytes(String.valueOf(entry.getKey())));
                     write(text.append(':'), entry.getValue());
                     comma = ",";
                 }
@@ -55,7 +56,7 @@ public final class Json {
                 }
                 text.append(']');
             }
-            case String string -> quoted(text, string);
+            case String string -> text.append(JsonQuote.ofBytes(string));
             default -> text.append(value);
         }
     }
@@ -104,37 +105,5 @@ public final class Json {
     /** A number as Go's uint64. */
     public static BigInteger unsigned(long number) {
         return new BigInteger(Long.toUnsignedString(number));
-    }
-
-    /** Writes a quoted string. Like Go, also escapes characters with a meaning in HTML. */
-    static void quoted(StringBuilder text, String bytes) {
-        text.append('"');
-        for (int at = 0; at < bytes.length(); ) {
-            int length = Quote.runeLength(bytes, at);
-            char c = bytes.charAt(at);
-            if (length == 0) {
-                text.append("\\ufffd");
-            } else if (length > 1) {
-                text.append(bytes, at, at + length);
-            } else {
-                switch (c) {
-                    case '"', '\\' -> text.append('\\').append(c);
-                    case '\n' -> text.append("\\n");
-                    case '\r' -> text.append("\\r");
-                    case '\t' -> text.append("\\t");
-                    case '\b' -> text.append("\\b");
-                    case '\f' -> text.append("\\f");
-                    default -> {
-                        if (c < ' ' || c == '<' || c == '>' || c == '&') {
-                            text.append("\\u%04x".formatted((int) c));
-                        } else {
-                            text.append(c);
-                        }
-                    }
-                }
-            }
-            at += Math.max(1, length);
-        }
-        text.append('"');
     }
 }

@@ -1,11 +1,10 @@
 package io.jarnetes.etcd.ctl.v2;
 
-import static io.jarnetes.etcd.ctl.text.Quote.quote;
-
 import io.jarnetes.etcd.ctl.client.PlainHttp.Response;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.etcdutl.PeerUrls;
 import io.jarnetes.etcd.ctl.text.Json;
+import io.jarnetes.text.GoQuote;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,8 +105,8 @@ final class MemberCommand extends GroupCommand {
                         })
                         .collect(Collectors.joining(","));
         tool.out().println();
-        tool.out().println("ETCD_NAME=" + quote(name));
-        tool.out().println("ETCD_INITIAL_CLUSTER=" + quote(cluster));
+        tool.out().println("ETCD_NAME=" + GoQuote.ofBytes(name));
+        tool.out().println("ETCD_INITIAL_CLUSTER=" + GoQuote.ofBytes(cluster));
         tool.out().println("ETCD_INITIAL_CLUSTER_STATE=\"existing\"");
     }
 

@@ -1,9 +1,9 @@
 package io.jarnetes.etcd.server.metrics;
 
-import io.jarnetes.base.flags.GoValues;
 import io.jarnetes.etcd.raft.StateType;
 import io.jarnetes.etcd.raft.message.Ids;
-import io.jarnetes.etcd.storage.json.GoJson;
+import io.jarnetes.text.GoDuration;
+import io.jarnetes.text.JsonQuote;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,13 +59,13 @@ public final class Statistics {
                     case PRE_CANDIDATE -> "StatePreCandidate";
                 };
         StringBuilder out = new StringBuilder();
-        GoJson.quote(out.append("{\"name\":"), name);
+        JsonQuote.append(out.append("{\"name\":"), name);
         out.append(",\"id\":\"").append(id);
         out.append("\",\"state\":\"").append(state);
         out.append("\",\"startTime\":\"").append(start);
         out.append("\",\"leaderInfo\":{\"leader\":\"").append(leader);
         Duration uptime = Duration.between(leaderSince, Instant.now());
-        out.append("\",\"uptime\":\"").append(GoValues.text(uptime.truncatedTo(ChronoUnit.MICROS)));
+        out.append("\",\"uptime\":\"").append(GoDuration.format(uptime.truncatedTo(ChronoUnit.MICROS)));
         out.append("\",\"startTime\":\"").append(leaderSince);
         out.append("\"},\"recvAppendRequestCnt\":").append(received.count);
         received.write(out, "recv");

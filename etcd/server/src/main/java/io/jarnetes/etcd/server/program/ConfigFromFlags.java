@@ -2,7 +2,6 @@ package io.jarnetes.etcd.server.program;
 
 import io.jarnetes.base.SrvRecords;
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.base.flags.GoValues;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.config.EtcdConfig;
@@ -17,6 +16,7 @@ import io.jarnetes.etcd.server.config.MemberOptions.HttpAccess;
 import io.jarnetes.etcd.server.config.MemberOptions.KeepAlive;
 import io.jarnetes.etcd.server.config.MemberOptions.V2Api;
 import io.jarnetes.etcd.server.config.UrlFlag;
+import io.jarnetes.text.GoDuration;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,7 +97,7 @@ final class ConfigFromFlags {
         if (f.checks.compactHash.get().toNanos() <= 0) {
             throw new BootException(
                     "--compact-hash-check-time must be >0 (set to "
-                            + GoValues.text(f.checks.compactHash.get())
+                            + GoDuration.format(f.checks.compactHash.get())
                             + ")");
         }
         return new MemberOptions(
@@ -275,7 +275,7 @@ final class ConfigFromFlags {
 
     private static Duration duration(String retention) {
         try {
-            return GoValues.duration(retention);
+            return GoDuration.parse(retention);
         } catch (IllegalArgumentException e) {
             throw new BootException("error parsing CompactionRetention: " + e.getMessage(), e);
         }

@@ -10,7 +10,7 @@ import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.http.HttpAnswer;
 import io.jarnetes.etcd.server.http.HttpSite;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
-import io.jarnetes.etcd.storage.json.GoJson;
+import io.jarnetes.text.JsonQuote;
 import java.net.URI;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -65,7 +65,7 @@ final class ProxySite implements HttpSite {
                             status.isOk() || status.getCode() == Status.Code.PERMISSION_DENIED;
                     StringBuilder json = new StringBuilder("{\"health\":\"").append(healthy);
                     String why = healthy ? "" : "GET ERROR:" + status.getDescription();
-                    GoJson.quote(json.append("\",\"reason\":"), why);
+                    JsonQuote.append(json.append("\",\"reason\":"), why);
                     return HttpAnswer.text(
                             healthy ? 200 : 503, json.append(healthy ? "}" : "}\n").toString());
                 });

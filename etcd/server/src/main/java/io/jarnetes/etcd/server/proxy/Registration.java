@@ -14,7 +14,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.Member;
 import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
-import io.jarnetes.etcd.storage.json.GoJson;
+import io.jarnetes.text.JsonQuote;
 import io.netty.channel.EventLoopGroup;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -118,10 +118,10 @@ final class Registration implements AutoCloseable {
 
     private CompletableFuture<Object> put() {
         StringBuilder name = new StringBuilder("{\"name\":");
-        GoJson.quote(name, hostName());
+        JsonQuote.append(name, hostName());
         StringBuilder value = new StringBuilder("{\"Op\":0,\"Addr\":");
-        GoJson.quote(value, address);
-        GoJson.quote(value.append(",\"Metadata\":"), name.append('}').toString());
+        JsonQuote.append(value, address);
+        JsonQuote.append(value.append(",\"Metadata\":"), name.append('}').toString());
         PutRequest put =
                 PutRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8(prefix + "/" + address))

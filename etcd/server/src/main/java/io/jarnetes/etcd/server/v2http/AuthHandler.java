@@ -3,8 +3,8 @@ package io.jarnetes.etcd.server.v2http;
 import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.exchange.Reply;
 import io.jarnetes.etcd.server.member.EtcdMember;
-import io.jarnetes.etcd.storage.json.GoJson;
 import io.jarnetes.etcd.storage.v2store.V2Exception;
+import io.jarnetes.text.JsonQuote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -152,7 +152,7 @@ final class AuthHandler {
      */
     private String withRoles(V2User user, boolean all) {
         StringBuilder out = new StringBuilder();
-        GoJson.quote(out.append("{\"user\":"), user.name());
+        JsonQuote.append(out.append("{\"user\":"), user.name());
         String roles =
                 V2Role.orNone(user.roles()).stream()
                         .map(name -> all ? users.role(name) : users.findRole(name))

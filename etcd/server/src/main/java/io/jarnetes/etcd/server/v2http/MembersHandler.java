@@ -5,9 +5,9 @@ import io.jarnetes.etcd.server.exchange.Reply;
 import io.jarnetes.etcd.server.member.Caller;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.tasks.Reconfiguration;
-import io.jarnetes.etcd.storage.json.GoJson;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.membership.MembershipException;
+import io.jarnetes.text.JsonQuote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -110,7 +110,7 @@ final class MembersHandler {
 
     private static String json(Member member) {
         StringBuilder out = new StringBuilder("{\"id\":\"").append(Long.toHexString(member.id()));
-        GoJson.quote(out.append("\",\"name\":"), member.name());
+        JsonQuote.append(out.append("\",\"name\":"), member.name());
         list(out.append(",\"peerURLs\":"), member.peerUrls());
         list(out.append(",\"clientURLs\":"), member.clientUrls());
         return out.append('}').toString();
@@ -120,7 +120,7 @@ final class MembersHandler {
         if (urls.isEmpty()) {
             out.append("[]");
         } else {
-            GoJson.strings(out, urls);
+            JsonQuote.appendList(out, urls);
         }
     }
 

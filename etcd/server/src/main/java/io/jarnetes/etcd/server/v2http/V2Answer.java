@@ -2,7 +2,7 @@ package io.jarnetes.etcd.server.v2http;
 
 import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.exchange.Reply;
-import io.jarnetes.etcd.storage.json.GoJson;
+import io.jarnetes.text.JsonQuote;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +22,7 @@ record V2Answer(int status, Map<String, String> headers, String body) {
     /** {@code {"message":"…"}}, the form of refusals that aren't about keys. */
     static V2Answer message(int status, String text) {
         StringBuilder json = new StringBuilder();
-        GoJson.quote(json.append("{\"message\":"), text);
+        JsonQuote.append(json.append("{\"message\":"), text);
         return json(status, json.append('}').toString());
     }
 

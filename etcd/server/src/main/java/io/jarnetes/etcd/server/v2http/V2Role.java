@@ -1,6 +1,6 @@
 package io.jarnetes.etcd.server.v2http;
 
-import io.jarnetes.etcd.storage.json.GoJson;
+import io.jarnetes.text.JsonQuote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -51,7 +51,7 @@ record V2Role(String name, @Nullable List<String> read, @Nullable List<String> w
 
     String json() {
         StringBuilder out = new StringBuilder();
-        GoJson.quote(out.append("{\"role\":"), name);
+        JsonQuote.append(out.append("{\"role\":"), name);
         list(out.append(",\"permissions\":{\"kv\":{\"read\":"), read);
         list(out.append(",\"write\":"), write);
         return out.append("}}}").toString();
@@ -61,7 +61,7 @@ record V2Role(String name, @Nullable List<String> read, @Nullable List<String> w
         if (texts != null && texts.isEmpty()) {
             out.append("[]");
         } else {
-            GoJson.strings(out, orNone(texts));
+            JsonQuote.appendList(out, orNone(texts));
         }
     }
 

@@ -1,6 +1,6 @@
 package io.jarnetes.etcd.server.v2http;
 
-import io.jarnetes.etcd.storage.json.GoJson;
+import io.jarnetes.text.JsonQuote;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,9 +36,9 @@ record V2User(String name, String password, @Nullable List<String> roles) {
 
     String json() {
         StringBuilder out = new StringBuilder();
-        GoJson.quote(out.append("{\"user\":"), name);
+        JsonQuote.append(out.append("{\"user\":"), name);
         if (!password.isEmpty()) {
-            GoJson.quote(out.append(",\"password\":"), password);
+            JsonQuote.append(out.append(",\"password\":"), password);
         }
         V2Role.list(out.append(",\"roles\":"), roles);
         return out.append('}').toString();

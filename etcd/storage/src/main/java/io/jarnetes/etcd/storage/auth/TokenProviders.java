@@ -1,22 +1,18 @@
 package io.jarnetes.etcd.storage.auth;
 
+import io.jarnetes.text.GoDuration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The token providers that {@code --auth-token} can name. */
 public final class TokenProviders {
-    private static final Pattern GO_DURATION_PART =
-            Pattern.compile("\\G(\\d+(?:\\.\\d*)?|\\.\\d+)(ns|us|µs|ms|s|m|h)");
     private static final long DEFAULT_JWT_TTL_MILLIS = TimeUnit.MINUTES.toMillis(5);
     private static final long DEFAULT_SIMPLE_TTL_SECONDS = 300;
 
@@ -91,27 +87,10 @@ public final class TokenProviders {
 
     /** Parses a duration in Go's notation, such as 10m, 1h30m or 1.5s, into milliseconds. */
     private static long millis(String text) {
-        Matcher matcher = GO_DURATION_PART.matcher(text);
-        double nanos = 0;
-        int end = 0;
-        while (matcher.find()) {
-            nanos += Double.parseDouble(matcher.group(1)) * unit(matcher.group(2)).toNanos();
-            end = matcher.end();
-        }
-        if (end == 0 || end != text.length()) {
+        try {
+            return GoDuration.parse(text).toMillis();
+        } catch (IllegalArgumentException e) {
             throw new AuthException(AuthException.Code.INVALID_AUTH_OPTS);
         }
-        return (long) (nanos / TimeUnit.MILLISECONDS.toNanos(1));
-    }
-
-    private static Duration unit(String name) {
-        return switch (name) {
-            case "ns" -> Duration.ofNanos(1);
-            case "us", "µs" -> Duration.ofNanos(1000);
-            case "ms" -> Duration.ofMillis(1);
-            case "s" -> Duration.ofSeconds(1);
-            case "m" -> Duration.ofMinutes(1);
-            default -> Duration.ofHours(1);
-        };
     }
 }

@@ -1,6 +1,6 @@
 package io.jarnetes.etcd.storage.membership;
 
-import io.jarnetes.etcd.storage.json.GoJson;
+import io.jarnetes.text.JsonQuote;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,16 +33,16 @@ public final class MemberJson {
         out.append("{\"id\":").append(Long.toUnsignedString(member.id())).append(',');
         raftAttributes(out, member);
         if (!member.name().isEmpty()) {
-            GoJson.quote(out.append(",\"name\":"), member.name());
+            JsonQuote.append(out.append(",\"name\":"), member.name());
         }
         if (!member.clientUrls().isEmpty()) {
-            GoJson.strings(out.append(",\"clientURLs\":"), member.clientUrls());
+            JsonQuote.appendList(out.append(",\"clientURLs\":"), member.clientUrls());
         }
         return out;
     }
 
     static void raftAttributes(StringBuilder out, Member member) {
-        GoJson.strings(out.append("\"peerURLs\":"), member.peerUrls());
+        JsonQuote.appendList(out.append("\"peerURLs\":"), member.peerUrls());
         if (member.learner()) {
             out.append(",\"isLearner\":true");
         }
@@ -52,11 +52,11 @@ public final class MemberJson {
     static String attributes(Member member) {
         StringBuilder out = new StringBuilder("{");
         if (!member.name().isEmpty()) {
-            GoJson.quote(out.append("\"name\":"), member.name());
+            JsonQuote.append(out.append("\"name\":"), member.name());
         }
         if (!member.clientUrls().isEmpty()) {
             out.append(member.name().isEmpty() ? "" : ",").append("\"clientURLs\":");
-            GoJson.strings(out, member.clientUrls());
+            JsonQuote.appendList(out, member.clientUrls());
         }
         return out.append('}').toString();
     }

@@ -6,7 +6,7 @@ import io.jarnetes.etcd.storage.backend.BadPairException;
 import io.jarnetes.etcd.storage.backend.Bucket;
 import io.jarnetes.etcd.storage.backend.Meta;
 import io.jarnetes.etcd.storage.backend.View;
-import io.jarnetes.etcd.storage.json.GoJson;
+import io.jarnetes.text.JsonQuote;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
@@ -49,7 +49,7 @@ final class MembershipBucket {
 
     void saveDowngrade(DowngradeInfo info) {
         StringBuilder json = new StringBuilder("{\"target-version\":");
-        GoJson.quote(json, info.targetVersion());
+        JsonQuote.append(json, info.targetVersion());
         json.append(",\"enabled\":").append(info.enabled()).append('}');
         backend.put(
                 Bucket.CLUSTER,

@@ -1,6 +1,6 @@
 package io.jarnetes.etcd.storage.v2store;
 
-import io.jarnetes.etcd.storage.json.GoJson;
+import io.jarnetes.text.JsonQuote;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,10 +40,10 @@ public record NodeView(
     void write(StringBuilder out) {
         int start = out.length();
         if (!key.isEmpty()) {
-            GoJson.quote(out.append(",\"key\":"), key);
+            JsonQuote.append(out.append(",\"key\":"), key);
         }
         if (value != null) {
-            GoJson.quote(out.append(",\"value\":"), value);
+            JsonQuote.append(out.append(",\"value\":"), value);
         }
         if (directory) {
             out.append(",\"dir\":true");

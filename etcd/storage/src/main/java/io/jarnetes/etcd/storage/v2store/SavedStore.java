@@ -1,6 +1,6 @@
 package io.jarnetes.etcd.storage.v2store;
 
-import io.jarnetes.etcd.storage.json.GoJson;
+import io.jarnetes.text.JsonQuote;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -56,12 +56,12 @@ record SavedStore(Node root, EventHistory history, long index, String stats) {
     }
 
     private static void write(StringBuilder out, Node node) {
-        GoJson.quote(out.append("{\"Path\":"), node.path);
+        JsonQuote.append(out.append("{\"Path\":"), node.path);
         out.append(",\"CreatedIndex\":").append(node.createdIndex);
         out.append(",\"ModifiedIndex\":").append(node.modifiedIndex);
         out.append(",\"ExpireTime\":\"")
                 .append(node.expires == null ? Times.ZERO : Times.text(node.expires));
-        GoJson.quote(out.append("\",\"Value\":"), node.value);
+        JsonQuote.append(out.append("\",\"Value\":"), node.value);
         out.append(",\"Children\":");
         if (!node.directory) {
             out.append("null}");
@@ -70,7 +70,7 @@ record SavedStore(Node root, EventHistory history, long index, String stats) {
         out.append('{');
         String before = "";
         for (Node child : node.children.values()) {
-            GoJson.quote(out.append(before), child.name());
+            JsonQuote.append(out.append(before), child.name());
             write(out.append(':'), child);
             before = ",";
         }

@@ -1,6 +1,6 @@
 package io.jarnetes.etcd.storage.v2store;
 
-import io.jarnetes.etcd.storage.json.GoJson;
+import io.jarnetes.text.JsonQuote;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +59,7 @@ public record V2Event(
     }
 
     void write(StringBuilder out, boolean withRefresh) {
-        GoJson.quote(out.append("{\"action\":"), action);
+        JsonQuote.append(out.append("{\"action\":"), action);
         node.write(out.append(",\"node\":"));
         if (previous != null) {
             previous.write(out.append(",\"prevNode\":"));

@@ -1,6 +1,6 @@
 package io.jarnetes.etcd.storage.v2store;
 
-import io.jarnetes.etcd.storage.json.GoJson;
+import io.jarnetes.text.JsonQuote;
 
 /** A request of API version 2 that is refused. */
 public final class V2Exception extends RuntimeException {
@@ -36,9 +36,9 @@ public final class V2Exception extends RuntimeException {
     /** {@code {"errorCode":100,"message":"Key not found","cause":"/x","index":7}}. */
     public String json() {
         StringBuilder out = new StringBuilder("{\"errorCode\":").append(error.code());
-        GoJson.quote(out.append(",\"message\":"), error.text());
+        JsonQuote.append(out.append(",\"message\":"), error.text());
         if (!reason.isEmpty()) {
-            GoJson.quote(out.append(",\"cause\":"), reason);
+            JsonQuote.append(out.append(",\"cause\":"), reason);
         }
         return out.append(",\"index\":")
                 .append(Long.toUnsignedString(index))

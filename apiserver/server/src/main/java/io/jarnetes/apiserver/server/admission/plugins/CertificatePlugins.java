@@ -6,10 +6,10 @@ import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.authorization.Attributes;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.base.tls.Pem;
 import io.jarnetes.base.tls.Subjects;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -144,6 +144,6 @@ final class CertificatePlugins {
         }
         throw Refusals.forbidden(
                 attributes,
-                "user not permitted to " + verb + " requests with signerName " + Quote.go(signer));
+                "user not permitted to " + verb + " requests with signerName " + GoQuote.of(signer));
     }
 }

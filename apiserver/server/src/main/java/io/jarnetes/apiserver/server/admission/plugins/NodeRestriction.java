@@ -7,9 +7,9 @@ import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Lease;
+import io.jarnetes.text.GoQuote;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -47,7 +47,7 @@ final class NodeRestriction implements AdmissionPlugin {
         String node = user.nodeName();
         if (node.isEmpty()) {
             throw Refusals.forbidden(
-                    attributes, "could not determine node from user " + Quote.go(user.name()));
+                    attributes, "could not determine node from user " + GoQuote.of(user.name()));
         }
         switch (attributes.groupResource()) {
             case "pods" -> pod(node, attributes);
@@ -64,7 +64,7 @@ final class NodeRestriction implements AdmissionPlugin {
     }
 
     private void pod(String node, AdmissionAttributes attributes) {
-        String quoted = Quote.go(node);
+        String quoted = GoQuote.of(node);
         switch (attributes.subresource()) {
             case "" -> {
                 switch (attributes.operation()) {
@@ -104,7 +104,7 @@ final class NodeRestriction implements AdmissionPlugin {
                     throw Refusals.forbidden(
                             attributes,
                             "unexpected pod subresource "
-                                    + Quote.go(attributes.subresource())
+                                    + GoQuote.of(attributes.subresource())
                                     + ", only 'status' and 'eviction' are allowed");
         }
     }
@@ -121,7 +121,7 @@ final class NodeRestriction implements AdmissionPlugin {
 
     private void mirrorPod(String node, AdmissionAttributes attributes) {
         ObjectNode pod = attributes.object();
-        String quoted = Quote.go(node);
+        String quoted = GoQuote.of(node);
         if (Trees.text(pod, "metadata", "annotations", MIRROR).isEmpty()) {
             throw Refusals.forbidden(
                     attributes,
@@ -171,7 +171,7 @@ final class NodeRestriction implements AdmissionPlugin {
             throw Refusals.forbidden(
                     attributes,
                     "node "
-                            + Quote.go(node)
+                            + GoQuote.of(node)
                             + " can only update pod status for pods with spec.nodeName set to"
                             + " itself");
         }
@@ -179,18 +179,18 @@ final class NodeRestriction implements AdmissionPlugin {
         if (!before.equals(Trees.map(attributes.object(), "metadata", "labels"))) {
             throw Refusals.forbidden(
                     attributes,
-                    "node " + Quote.go(node) + " cannot update labels through pod status");
+                    "node " + GoQuote.of(node) + " cannot update labels through pod status");
         }
     }
 
     private static void node(String node, AdmissionAttributes attributes) {
-        String quoted = Quote.go(node);
+        String quoted = GoQuote.of(node);
         String asked =
                 attributes.name().isEmpty() ? Trees.name(attributes.object()) : attributes.name();
         if (!asked.equals(node)) {
             throw Refusals.forbidden(
                     attributes,
-                    "node " + quoted + " is not allowed to modify node " + Quote.go(asked));
+                    "node " + quoted + " is not allowed to modify node " + GoQuote.of(asked));
         }
         JsonNode object = attributes.object();
         Map<String, String> labels = Trees.map(object, "metadata", "labels");
@@ -229,7 +229,7 @@ final class NodeRestriction implements AdmissionPlugin {
             throw Refusals.forbidden(
                     attributes,
                     "node "
-                            + Quote.go(attributes.user().nodeName())
+                            + GoQuote.of(attributes.user().nodeName())
                             + " is not allowed to modify "
                             + what);
         }
@@ -256,7 +256,7 @@ final class NodeRestriction implements AdmissionPlugin {
             throw Refusals.forbidden(
                     attributes,
                     "node "
-                            + Quote.go(node)
+                            + GoQuote.of(node)
                             + " is not allowed to update fields other than status.quantity and"
                             + " status.conditions");
         }

@@ -6,8 +6,8 @@ import static io.jarnetes.apiserver.server.admission.podsecurity.Violation.named
 import static io.jarnetes.apiserver.server.admission.podsecurity.Violation.plural;
 import static io.jarnetes.apiserver.server.admission.podsecurity.Violation.quoted;
 
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -64,7 +64,7 @@ final class ProfileChecks {
         Trees.map(pod.metadata(), "annotations")
                 .forEach((key, value) -> {
                     if (keys.test(key) && !allowed.test(value)) {
-                        found.add(key + "=" + Quote.go(value));
+                        found.add(key + "=" + GoQuote.of(value));
                     }
                 });
         return List.copyOf(found);

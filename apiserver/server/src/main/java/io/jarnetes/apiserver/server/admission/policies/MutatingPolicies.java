@@ -15,11 +15,11 @@ import io.jarnetes.apiserver.server.authorization.Authorizer;
 import io.jarnetes.apiserver.server.cel.Budget;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.ApiStatus;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.apiserver.server.errors.StatusCause;
 import io.jarnetes.apiserver.server.errors.StatusDetails;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -120,7 +120,7 @@ final class MutatingPolicies implements AdmissionPlugin {
         if (!policy.failsOpen()) {
             String who =
                     binding.isEmpty()
-                            ? "policy " + Quote.go(policy.name())
+                            ? "policy " + GoQuote.of(policy.name())
                             : "policy '" + policy.name() + "' with binding '" + binding + "'";
             failures.add(new Failure(who + " denied request: " + why, reason));
         }

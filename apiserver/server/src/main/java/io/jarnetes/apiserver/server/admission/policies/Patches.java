@@ -8,11 +8,11 @@ import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import io.jarnetes.apiserver.server.cel.values.JsonValues;
 import io.jarnetes.apiserver.server.cel.values.StructValue;
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.apiserver.server.patch.JsonPatch;
 import io.jarnetes.apiserver.server.patch.PatchException;
 import io.jarnetes.apiserver.server.registry.managedfields.Overlay;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -121,9 +121,9 @@ public record Patches(TreeCodec codec, Defaulting defaulting, Overlay overlay) {
             if (!struct.typeName().equals(expected)) {
                 errors.add(
                         "unexpected type name "
-                                + Quote.go(struct.typeName())
+                                + GoQuote.of(struct.typeName())
                                 + ", expected "
-                                + Quote.go(expected)
+                                + GoQuote.of(expected)
                                 + ", which matches field name path from root Object type");
             }
             struct.forEach((field, held) -> types(held, expected + "." + field, errors));

@@ -10,8 +10,8 @@ import io.jarnetes.apiserver.server.cel.program.CostLimitException;
 import io.jarnetes.apiserver.server.cel.types.DeclaredType;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import io.jarnetes.apiserver.server.cel.values.LazyObject;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -144,7 +144,7 @@ public final class PolicyLanguage {
             boolean compiled = e.kind() != ExpressionException.Kind.COMPILATION;
             throw new EvaluationException(
                     "composited variable "
-                            + Quote.go(name)
+                            + GoQuote.of(name)
                             + (compiled ? " fails to evaluate: " : " fails to compile: ")
                             + e.getMessage());
         }

@@ -8,8 +8,8 @@ import io.jarnetes.apiserver.server.reviews.HookClient;
 import io.jarnetes.apiserver.server.reviews.HookClients;
 import io.jarnetes.apiserver.server.reviews.HookException;
 import io.jarnetes.apiserver.server.reviews.SimulatedServerException;
-import io.jarnetes.base.GoQuote;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.util.UUID;
 import tools.jackson.databind.node.ObjectNode;
 

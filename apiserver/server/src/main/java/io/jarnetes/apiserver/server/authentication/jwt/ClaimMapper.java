@@ -6,8 +6,8 @@ import io.jarnetes.apiserver.server.authentication.tokens.ReviewStores;
 import io.jarnetes.apiserver.server.cel.ExpressionException;
 import io.jarnetes.apiserver.server.cel.values.JsonValues;
 import io.jarnetes.apiserver.server.cel.values.Null;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,7 +53,7 @@ final class ClaimMapper {
             return text(mapping.expression(), values, "username");
         }
         String claim = mapping.claim();
-        String name = claim(claims, claim, "parse username claims " + Quote.go(claim));
+        String name = claim(claims, claim, "parse username claims " + GoQuote.of(claim));
         if (claim.equals("email")) {
             JsonNode verified = claims.get("email_verified");
             if (verified != null && !verified.isBoolean()) {
@@ -86,7 +86,7 @@ final class ClaimMapper {
     private String uid(ObjectNode claims, Object values) throws AuthenticationException {
         JwtSettings.Mapping mapping = settings.uid();
         if (!mapping.claim().isEmpty()) {
-            return claim(claims, mapping.claim(), "parse uid claim " + Quote.go(mapping.claim()));
+            return claim(claims, mapping.claim(), "parse uid claim " + GoQuote.of(mapping.claim()));
         }
         return mapping.expression().isEmpty() ? "" : text(mapping.expression(), values, "uid");
     }
@@ -105,7 +105,7 @@ final class ClaimMapper {
         if (!claim.isString() && (!claim.isArray() || groups.size() != claim.size())) {
             throw failed(
                     "parse groups claim "
-                            + Quote.go(mapping.claim())
+                            + GoQuote.of(mapping.claim())
                             + ": it is neither a string nor a list of strings");
         }
         return groups.stream().map(group -> prefix(mapping) + group).toList();

@@ -2,9 +2,9 @@ package io.jarnetes.apiserver.server.authentication.jwt;
 
 import io.jarnetes.apiserver.server.authentication.AuthenticationException;
 import io.jarnetes.apiserver.server.authentication.UnverifiedToken;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.apiserver.server.remote.HttpsFetcher;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -70,7 +70,7 @@ final class DistributedClaims {
             token = new String(found.body(), StandardCharsets.US_ASCII).strip();
         } catch (IOException | IllegalArgumentException e) {
             throw failed(
-                    "while getting distributed claim " + Quote.go(claim) + ": " + e.getMessage());
+                    "while getting distributed claim " + GoQuote.of(claim) + ": " + e.getMessage());
         }
         String issuer = UnverifiedToken.issuer(token);
         if (!issuer.startsWith("https://")) {
@@ -86,7 +86,7 @@ final class DistributedClaims {
         if (value == null) {
             throw failed(
                     "jwt returned by distributed claim endpoint "
-                            + Quote.go(url)
+                            + GoQuote.of(url)
                             + " did not contain claim: "
                             + claim);
         }

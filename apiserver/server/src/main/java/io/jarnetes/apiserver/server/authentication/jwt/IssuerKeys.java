@@ -8,9 +8,9 @@ import com.nimbusds.jose.jwk.AsymmetricJWK;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import io.jarnetes.apiserver.server.authentication.AuthenticationException;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.apiserver.server.remote.HttpsFetcher;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
@@ -135,9 +135,9 @@ final class IssuerKeys {
         if (!name.equals(issuer.url())) {
             throw new IOException(
                     "oidc: issuer did not match the issuer returned by provider, expected "
-                            + Quote.go(issuer.url())
+                            + GoQuote.of(issuer.url())
                             + " got "
-                            + Quote.go(name));
+                            + GoQuote.of(name));
         }
         String keys = Trees.text(discovery, "jwks_uri");
         if (keys.isEmpty()) {
@@ -151,7 +151,7 @@ final class IssuerKeys {
         try {
             document = fetcher.get(url, "");
         } catch (IllegalArgumentException e) {
-            throw new IOException(Quote.go(url) + " is not a valid URL", e);
+            throw new IOException(GoQuote.of(url) + " is not a valid URL", e);
         }
         if (document.status() != 200) {
             throw new IOException(url + " returned status " + document.status());

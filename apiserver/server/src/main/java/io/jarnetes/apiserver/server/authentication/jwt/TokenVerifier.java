@@ -5,9 +5,9 @@ import com.nimbusds.jose.JOSEObject;
 import com.nimbusds.jose.JWSObject;
 import com.nimbusds.jose.util.Base64URL;
 import io.jarnetes.apiserver.server.authentication.AuthenticationException;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.apiserver.server.remote.HttpsFetcher;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.text.ParseException;
 import java.time.Clock;
 import java.time.Duration;
@@ -75,9 +75,9 @@ final class TokenVerifier {
         if (!algorithms.contains(algorithm)) {
             throw refused(
                     "id token signed with unsupported algorithm, expected ["
-                            + String.join(" ", algorithms.stream().map(Quote::go).toList())
+                            + String.join(" ", algorithms.stream().map(GoQuote::of).toList())
                             + "] got "
-                            + Quote.go(algorithm));
+                            + GoQuote.of(algorithm));
         }
         try {
             keys.verify(JWSObject.parse(token));
@@ -98,14 +98,14 @@ final class TokenVerifier {
         if (meant.stream().noneMatch(wanted::contains)) {
             String expected =
                     wanted.size() == 1
-                            ? "audience " + Quote.go(wanted.getFirst())
+                            ? "audience " + GoQuote.of(wanted.getFirst())
                             : "audience in " + quoted(wanted);
             throw refused("expected " + expected + " got " + quoted(meant));
         }
     }
 
     private static String quoted(List<String> texts) {
-        return "[" + String.join(" ", texts.stream().map(Quote::go).toList()) + "]";
+        return "[" + String.join(" ", texts.stream().map(GoQuote::of).toList()) + "]";
     }
 
     private void checkTimes(JsonNode claims) throws AuthenticationException {

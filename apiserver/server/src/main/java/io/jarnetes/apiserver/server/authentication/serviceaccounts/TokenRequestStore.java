@@ -4,12 +4,12 @@ import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -213,7 +213,7 @@ public final class TokenRequestStore implements Store {
         if (!account.equals(Trees.text(pod, "spec", "serviceAccountName"))) {
             throw ApiException.badRequest(
                     "cannot bind token for serviceaccount "
-                            + Quote.go(account)
+                            + GoQuote.of(account)
                             + " to pod running with different serviceaccount name.");
         }
         matching(pod, "Pod", reference);

@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.authorization.modes;
 
-import io.jarnetes.base.flags.GoValues;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoDuration;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -79,7 +79,7 @@ public record WebhookSettings(
 
     private static @Nullable Duration duration(JsonNode tree, String field) {
         String text = Trees.text(tree, field);
-        Duration found = text.isEmpty() ? Duration.ZERO : GoValues.duration(text);
+        Duration found = text.isEmpty() ? Duration.ZERO : GoDuration.parse(text);
         return found.isZero() ? null : found;
     }
 }

@@ -10,7 +10,7 @@ import dev.cel.common.ast.CelConstant;
 import dev.cel.common.ast.CelExpr;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.CelTypes;
-import io.jarnetes.base.flags.GoValues;
+import io.jarnetes.text.GoDuration;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
@@ -134,7 +134,7 @@ final class LiteralCheck {
         }
         try {
             switch (call.function()) {
-                case "duration" -> GoValues.duration(text);
+                case "duration" -> GoDuration.parse(text);
                 case "timestamp" -> OffsetDateTime.parse(text);
                 case "matches" -> Pattern.compile(text);
                 case "find", "findAll" -> {

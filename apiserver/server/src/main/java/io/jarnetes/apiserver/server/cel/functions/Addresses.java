@@ -8,8 +8,8 @@ import com.google.common.net.InetAddresses;
 import dev.cel.common.types.CelType;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import io.jarnetes.apiserver.server.cel.values.Opaque;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.apiserver.server.registry.validation.IpAddress;
+import io.jarnetes.text.GoQuote;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
@@ -179,20 +179,20 @@ final class Addresses {
     private static Ip ip(String text) throws EvaluationException {
         if (text.contains("%") && IpAddress.bytes(text.replaceFirst("%.+", "")) != null) {
             throw new EvaluationException(
-                    "IP address " + Quote.go(text) + " with zone value is not allowed");
+                    "IP address " + GoQuote.of(text) + " with zone value is not allowed");
         }
         byte[] bytes = IpAddress.bytes(text);
         if (bytes == null) {
             throw new EvaluationException(
                     "IP Address "
-                            + Quote.go(text)
+                            + GoQuote.of(text)
                             + " parse error during conversion from string: ParseAddr("
-                            + Quote.go(text)
+                            + GoQuote.of(text)
                             + "): unable to parse IP");
         }
         if (bytes.length == V4_BYTES && text.contains(":")) {
             throw new EvaluationException(
-                    "IPv4-mapped IPv6 address " + Quote.go(text) + " is not allowed");
+                    "IPv4-mapped IPv6 address " + GoQuote.of(text) + " is not allowed");
         }
         return new Ip(address(bytes));
     }
@@ -208,7 +208,7 @@ final class Addresses {
     private static Cidr cidr(String text) throws EvaluationException {
         String failed = "network address parse error during conversion from string: ";
         int slash = text.lastIndexOf('/');
-        String reason = failed + failed + "netip.ParsePrefix(" + Quote.go(text) + "): ";
+        String reason = failed + failed + "netip.ParsePrefix(" + GoQuote.of(text) + "): ";
         if (slash < 0) {
             throw new EvaluationException(reason + "no '/'");
         }
@@ -220,7 +220,7 @@ final class Addresses {
         }
         String bits = text.substring(slash + 1);
         if (!bits.matches("0|[1-9][0-9]{0,2}")) {
-            throw new EvaluationException(reason + "bad bits after slash: " + Quote.go(bits));
+            throw new EvaluationException(reason + "bad bits after slash: " + GoQuote.of(bits));
         }
         if (Integer.parseInt(bits) > ip.size() * Byte.SIZE) {
             throw new EvaluationException(reason + "prefix length out of range");

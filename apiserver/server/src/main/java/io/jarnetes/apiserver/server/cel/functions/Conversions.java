@@ -10,6 +10,7 @@ import io.jarnetes.apiserver.server.cel.values.TypeValue;
 import io.jarnetes.apiserver.server.cel.values.Types;
 import io.jarnetes.apiserver.server.cel.values.Uint;
 import io.jarnetes.base.flags.GoValues;
+import io.jarnetes.text.GoDuration;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -178,7 +179,7 @@ final class Conversions {
             case Long nanos -> Duration.ofNanos(nanos);
             case String text -> {
                 try {
-                    yield GoValues.duration(text);
+                    yield GoDuration.parse(text);
                 } catch (IllegalArgumentException e) {
                     throw unfit(value, "google.protobuf.Duration");
                 }

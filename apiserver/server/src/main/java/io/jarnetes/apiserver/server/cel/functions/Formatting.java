@@ -6,7 +6,7 @@ import io.jarnetes.apiserver.server.cel.values.Null;
 import io.jarnetes.apiserver.server.cel.values.TypeValue;
 import io.jarnetes.apiserver.server.cel.values.Types;
 import io.jarnetes.apiserver.server.cel.values.Uint;
-import io.jarnetes.apiserver.server.errors.Quote;
+import io.jarnetes.text.GoQuote;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ final class Formatting {
             throw new EvaluationException(
                     "error while parsing precision: error while converting precision to integer:"
                             + " strconv.Atoi: parsing "
-                            + Quote.go(digits)
+                            + GoQuote.of(digits)
                             + ": invalid syntax");
         }
     }
@@ -143,13 +143,13 @@ final class Formatting {
     /** Inside lists and maps, values are written as literals of the language. */
     private static String inner(Object value) throws EvaluationException {
         return switch (value) {
-            case String text -> Quote.go(text);
-            case ByteString bytes -> "b" + Quote.go(bytes.toStringUtf8());
-            case Instant time -> "timestamp(" + Quote.go(shown(time)) + ")";
-            case Duration duration -> "duration(" + Quote.go(shown(duration)) + ")";
+            case String text -> GoQuote.of(text);
+            case ByteString bytes -> "b" + GoQuote.of(bytes.toStringUtf8());
+            case Instant time -> "timestamp(" + GoQuote.of(shown(time)) + ")";
+            case Duration duration -> "duration(" + GoQuote.of(shown(duration)) + ")";
             case Double number ->
                     Double.isNaN(number) || Double.isInfinite(number)
-                            ? Quote.go(number.toString())
+                            ? GoQuote.of(number.toString())
                             : String.format(Locale.ROOT, "%." + DEFAULT_PRECISION + "f", number);
             default -> shown(value);
         };

@@ -8,7 +8,7 @@ import dev.cel.common.types.CelType;
 import dev.cel.common.types.MapType;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import io.jarnetes.apiserver.server.cel.values.Opaque;
-import io.jarnetes.apiserver.server.errors.Quote;
+import io.jarnetes.text.GoQuote;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -120,7 +120,7 @@ final class Urls {
             throw invalid(
                     text,
                     "invalid URL escape "
-                            + Quote.go(rest.substring(0, Math.min(3, rest.length()))));
+                            + GoQuote.of(rest.substring(0, Math.min(3, rest.length()))));
         }
         String authority = orEmpty(form.group(2));
         Matcher host = HOST.matcher(authority.substring(authority.lastIndexOf('@') + 1));
@@ -142,7 +142,7 @@ final class Urls {
     private static EvaluationException invalid(String text, String why) {
         return new EvaluationException(
                 "URL parse error during conversion from string: parse "
-                        + Quote.go(text)
+                        + GoQuote.of(text)
                         + ": "
                         + why);
     }

@@ -7,7 +7,7 @@ import static io.jarnetes.apiserver.server.cel.functions.Library.STRING;
 import dev.cel.common.types.CelType;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import io.jarnetes.apiserver.server.cel.values.Opaque;
-import io.jarnetes.apiserver.server.errors.Quote;
+import io.jarnetes.text.GoQuote;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -140,7 +140,7 @@ final class Versions {
                     number(parts.group(3)),
                     pre == null ? List.of() : List.of(pre.split("\\.")));
         } catch (NumberFormatException e) {
-            throw new EvaluationException("Invalid version number in " + Quote.go(text));
+            throw new EvaluationException("Invalid version number in " + GoQuote.of(text));
         }
     }
 
@@ -157,13 +157,13 @@ final class Versions {
         }
         for (String part : text.split("[-+]", 2)[0].split("\\.", 3)) {
             if (!NUMBER.matcher(part).matches()) {
-                return "Invalid character(s) found in version number " + Quote.go(part);
+                return "Invalid character(s) found in version number " + GoQuote.of(part);
             }
             if (part.length() > 1 && part.startsWith("0")) {
-                return "Version number must not contain leading zeroes " + Quote.go(part);
+                return "Version number must not contain leading zeroes " + GoQuote.of(part);
             }
         }
-        return "Invalid character(s) found in prerelease or build metadata of " + Quote.go(text);
+        return "Invalid character(s) found in prerelease or build metadata of " + GoQuote.of(text);
     }
 
     /** {@code v1.02} means 1.2.0. */

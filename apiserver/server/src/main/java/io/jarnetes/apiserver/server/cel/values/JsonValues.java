@@ -2,7 +2,7 @@ package io.jarnetes.apiserver.server.cel.values;
 
 import com.google.protobuf.ByteString;
 import io.jarnetes.apiserver.server.cel.types.DeclaredType;
-import io.jarnetes.base.flags.GoValues;
+import io.jarnetes.text.GoDuration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
@@ -56,7 +56,7 @@ public final class JsonValues {
                     node instanceof ObjectNode object ? new TypedObject(object, type) : of(node);
             case DOUBLE -> node.isNumber() ? (Object) node.doubleValue() : of(node);
             case TIMESTAMP -> node.isString() ? time(node.stringValue()) : of(node);
-            case DURATION -> node.isString() ? GoValues.duration(node.stringValue()) : of(node);
+            case DURATION -> node.isString() ? GoDuration.parse(node.stringValue()) : of(node);
             case BYTES ->
                     node.isString()
                             ? ByteString.copyFrom(Base64.getDecoder().decode(node.stringValue()))

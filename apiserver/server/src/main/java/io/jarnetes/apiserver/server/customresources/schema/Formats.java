@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.customresources.schema;
 
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
-import io.jarnetes.base.flags.GoValues;
+import io.jarnetes.text.GoDuration;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.DateTimeException;
@@ -20,7 +20,7 @@ final class Formats {
             Map.ofEntries(
                     Map.entry("date", parses(LocalDate::parse)),
                     Map.entry("datetime", parses(OffsetDateTime::parse)),
-                    Map.entry("duration", parses(GoValues::duration)),
+                    Map.entry("duration", parses(GoDuration::parse)),
                     Map.entry("byte", parses(Base64.getDecoder()::decode)),
                     Map.entry("uri", Formats::uri),
                     Map.entry("email", matches("[^@\\s]+@[^@\\s]+")),

@@ -8,7 +8,7 @@ import io.jarnetes.apiserver.server.cel.program.Variables;
 import io.jarnetes.apiserver.server.cel.values.JsonValues;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.errors.Quote;
+import io.jarnetes.text.GoQuote;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -162,7 +162,7 @@ public final class RuleCheck {
                 new FieldError(
                         FieldError.Type.INVALID,
                         path.isEmpty() ? SchemaValidation.NO_FIELD : path,
-                        Quote.go(schema.type()),
+                        GoQuote.of(schema.type()),
                         why));
     }
 
@@ -208,7 +208,7 @@ public final class RuleCheck {
                 return rule.rule().complaint();
             }
             budget.spend(Long.MAX_VALUE);
-            String quoted = Quote.go(rule.rule().messageExpression());
+            String quoted = GoQuote.of(rule.rule().messageExpression());
             broken(
                     path,
                     schema,

@@ -3,7 +3,7 @@ package io.jarnetes.apiserver.server.endpoints.connect;
 import io.jarnetes.apiserver.server.endpoints.request.Query;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.errors.Quote;
+import io.jarnetes.text.GoQuote;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -71,9 +71,9 @@ record PodLogOptions(
         } catch (DateTimeParseException e) {
             throw ApiException.badRequest(
                     "parsing time "
-                            + Quote.go(text)
+                            + GoQuote.of(text)
                             + " as \"2006-01-02T15:04:05Z07:00\": cannot parse "
-                            + Quote.go(text.substring(Math.min(e.getErrorIndex(), text.length())))
+                            + GoQuote.of(text.substring(Math.min(e.getErrorIndex(), text.length())))
                             + " as \"2006\"");
         }
     }

@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.endpoints.connect;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;
+import io.jarnetes.text.GoQuote;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -26,7 +26,7 @@ record ProxyTarget(String id, String name, String port) {
         String name = parts.size() == 3 ? parts.get(1) : parts.getFirst();
         if (parts.size() > 3 || name.isEmpty() || !List.of("", "http", "https").contains(scheme)) {
             String kind = resource.substring(0, resource.length() - 1);
-            throw ApiException.badRequest("invalid " + kind + " request " + Quote.go(id));
+            throw ApiException.badRequest("invalid " + kind + " request " + GoQuote.of(id));
         }
         return new ProxyTarget(id, name, parts.size() == 1 ? "" : parts.getLast());
     }
@@ -47,7 +47,7 @@ record ProxyTarget(String id, String name, String port) {
                                             "no service port "
                                                     + port
                                                     + " found for service "
-                                                    + Quote.go(name)));
+                                                    + GoQuote.of(name)));
         }
         JsonNode subsets =
                 registry.store("", "endpoints")
@@ -79,6 +79,6 @@ record ProxyTarget(String id, String name, String port) {
 
     private static ApiException noEndpoints(String service) {
         return ApiException.serviceUnavailable(
-                "no endpoints available for service " + Quote.go(service));
+                "no endpoints available for service " + GoQuote.of(service));
     }
 }

@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.endpoints.connect;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,7 +36,8 @@ final class SimulatedLog {
             String field = kind.substring(0, kind.length() - 1) + "Statuses";
             status = status == null ? named(Trees.items(pod, "status", field), container) : status;
         }
-        String what = "container " + Quote.go(container) + " in pod " + Quote.go(Trees.name(pod));
+        String what =
+                "container " + GoQuote.of(container) + " in pod " + GoQuote.of(Trees.name(pod));
         if (status == null) {
             throw ApiException.badRequest(what + " is not available");
         }
@@ -109,7 +110,7 @@ final class SimulatedLog {
         List<String> words = Trees.texts(spec, field);
         return words.isEmpty()
                 ? "set by the image"
-                : String.join(" ", words.stream().map(Quote::go).toList());
+                : String.join(" ", words.stream().map(GoQuote::of).toList());
     }
 
     private static Instant time(JsonNode state, String field) {

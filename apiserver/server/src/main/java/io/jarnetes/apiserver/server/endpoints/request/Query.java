@@ -2,10 +2,10 @@ package io.jarnetes.apiserver.server.endpoints.request;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.apiserver.server.registry.DeleteOptionsReader;
 import io.jarnetes.apiserver.server.registry.FieldValidation;
 import io.jarnetes.apiserver.server.registry.ListOptions;
+import io.jarnetes.text.GoQuote;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ public final class Query {
         } catch (NumberFormatException e) {
             String why = text.matches("[-+]?[0-9]+") ? "value out of range" : "invalid syntax";
             throw ApiException.badRequest(
-                    "strconv.ParseInt: parsing " + Quote.go(text) + ": " + why);
+                    "strconv.ParseInt: parsing " + GoQuote.of(text) + ": " + why);
         }
     }
 

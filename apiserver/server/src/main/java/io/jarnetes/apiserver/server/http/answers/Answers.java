@@ -5,8 +5,8 @@ import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.endpoints.request.Pretty;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.ApiStatus;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.kubemodel.GoJson;
+import io.jarnetes.text.GoQuote;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +81,7 @@ public final class Answers {
 
     /** Upstream's plain-text response for failures before a request reaches its handler. */
     public static void internalError(ApiResponse response, String uri, String why) {
-        text(response, 500, "Internal Server Error: " + Quote.go(uri) + ": " + why + "\n");
+        text(response, 500, "Internal Server Error: " + GoQuote.of(uri) + ": " + why + "\n");
     }
 
     /** Sends an error, with the headers that upstream adds. */

@@ -3,9 +3,9 @@ package io.jarnetes.apiserver.server.registry.generic;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.apiserver.server.registry.DeleteOptions;
 import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.text.GoQuote;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -71,7 +71,8 @@ final class Conditions {
             Meta.of(object).put("resourceVersion", current);
         } else if (!version.equals(current)) {
             if (!version.chars().allMatch(Character::isDigit)) {
-                String why = "strconv.ParseUint: parsing " + Quote.go(version) + ": invalid syntax";
+                String why =
+                        "strconv.ParseUint: parsing " + GoQuote.of(version) + ": invalid syntax";
                 throw ApiException.unclassified(why);
             }
             throw ApiException.conflict(info.resource(), name, ApiException.OBJECT_MODIFIED);

@@ -2,9 +2,9 @@ package io.jarnetes.apiserver.server.registry.generic;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.storage.Lister;
+import io.jarnetes.text.GoQuote;
 import java.util.List;
 
 /**
@@ -40,9 +40,9 @@ final class ResourceVersions {
 
     private static String unreadable(String text) {
         return "resourceVersion: Invalid value: "
-                + Quote.go(text)
+                + GoQuote.of(text)
                 + ": strconv.ParseUint: parsing "
-                + Quote.go(text)
+                + GoQuote.of(text)
                 + ": invalid syntax";
     }
 

@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.apiserver.server.errors.StatusCause;
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,9 +48,9 @@ final class ApplyConflicts {
     }
 
     private static String describe(ManagedEntry entry) {
-        String name = Quote.go(entry.manager());
+        String name = GoQuote.of(entry.manager());
         if (!entry.subresource().isEmpty()) {
-            name = name + " with subresource " + Quote.go(entry.subresource());
+            name = name + " with subresource " + GoQuote.of(entry.subresource());
         }
         if (!entry.operation().equals("Update")) {
             return name;

@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -30,7 +30,7 @@ final class PathWarnings {
 
         @Override
         public String toString() {
-            return Quote.go(path) + (source.isEmpty() ? "" : " (" + source + ")");
+            return GoQuote.of(path) + (source.isEmpty() ? "" : " (" + source + ")");
         }
     }
 
@@ -49,7 +49,7 @@ final class PathWarnings {
             for (JsonNode source : volume.path("projected").path("sources")) {
                 if (source.isEmpty()) {
                     found.warnings.add(
-                            "volume " + Quote.go(name) + " (Projected) has no sources provided");
+                            "volume " + GoQuote.of(name) + " (Projected) has no sources provided");
                 }
                 projected.addAll(projected(source));
             }
@@ -59,7 +59,7 @@ final class PathWarnings {
     }
 
     private static String quoted(JsonNode source, String field) {
-        return Quote.go(Trees.text(source, field));
+        return GoQuote.of(Trees.text(source, field));
     }
 
     private static List<File> files(JsonNode source, String called) {
@@ -106,7 +106,7 @@ final class PathWarnings {
                 if (files.get(i).overlaps(files.get(j))) {
                     warnings.add(
                             "volume "
-                                    + Quote.go(volume)
+                                    + GoQuote.of(volume)
                                     + " ("
                                     + described
                                     + "): overlapping paths: "

@@ -1,10 +1,10 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.apiserver.server.registry.validation.AddressWarnings;
 import io.jarnetes.apiserver.server.registry.validation.FractionalBytes;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.registry.validation.NodeLabels;
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -208,7 +208,7 @@ public final class PodWarnings {
                                 + ": duplicate "
                                 + field
                                 + " "
-                                + Quote.go(value));
+                                + GoQuote.of(value));
             }
             i++;
         }
@@ -273,7 +273,7 @@ public final class PodWarnings {
                                 + ".env["
                                 + i
                                 + "]: hides previous definition of "
-                                + Quote.go(name)
+                                + GoQuote.of(name)
                                 + ", which may be dropped when using apply");
             }
             i++;

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
-import io.jarnetes.apiserver.server.errors.Quote;
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -75,7 +75,7 @@ final class PortWarnings {
             warnings.add(
                     place.path
                             + ": duplicate port name "
-                            + Quote.go(name)
+                            + GoQuote.of(name)
                             + " with "
                             + other
                             + ", services and probes that select ports by name will use "

@@ -1,10 +1,10 @@
 package io.jarnetes.apiserver.server.registry.selectors;
 
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.Requirement;
 import io.jarnetes.kubemodel.Requirement.Operator;
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -148,7 +148,7 @@ public final class LabelSelectorParser {
         List<String> errors = NameRules.qualifiedName(key);
         if (!errors.isEmpty()) {
             throw new SelectorException(
-                    "<nil>: Invalid value: " + Quote.go(key) + ": " + String.join("; ", errors));
+                    "<nil>: Invalid value: " + GoQuote.of(key) + ": " + String.join("; ", errors));
         }
     }
 
@@ -162,7 +162,7 @@ public final class LabelSelectorParser {
                         "values["
                                 + i
                                 + "]: Invalid value: "
-                                + Quote.go(value)
+                                + GoQuote.of(value)
                                 + ": for 'Gt', 'Lt' operators, the value must be an integer");
             }
             List<String> errors = NameRules.labelValue(value);
@@ -173,7 +173,7 @@ public final class LabelSelectorParser {
                                 + "]["
                                 + key
                                 + "]: Invalid value: "
-                                + Quote.go(value)
+                                + GoQuote.of(value)
                                 + ": "
                                 + String.join("; ", errors));
             }

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.registry.validation;
 
-import io.jarnetes.apiserver.server.errors.Quote;
+import io.jarnetes.text.GoQuote;
 import java.math.BigInteger;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -56,11 +56,11 @@ public final class AddressWarnings {
             return List.of(
                     at
                             + ": CIDR value "
-                            + Quote.go(value)
+                            + GoQuote.of(value)
                             + " is ambiguous in this context (should be "
-                            + Quote.go(IpAddress.text(IpAddress.bytes(base, bits)) + "/" + length)
+                            + GoQuote.of(IpAddress.text(IpAddress.bytes(base, bits)) + "/" + length)
                             + " or "
-                            + Quote.go(text + "/" + bits)
+                            + GoQuote.of(text + "/" + bits)
                             + "?)");
         }
         boolean unusual = isUnusual(value.substring(0, slash), address);
@@ -87,9 +87,9 @@ public final class AddressWarnings {
                             + ": non-standard "
                             + what
                             + " "
-                            + Quote.go(value)
+                            + GoQuote.of(value)
                             + " is invalid: use "
-                            + Quote.go(usual));
+                            + GoQuote.of(usual));
         }
         return usual.equals(value)
                 ? List.of()
@@ -98,9 +98,9 @@ public final class AddressWarnings {
                                 + ": IPv6 "
                                 + inIpv6
                                 + " "
-                                + Quote.go(value)
+                                + GoQuote.of(value)
                                 + " should be in RFC 5952 canonical format ("
-                                + Quote.go(usual)
+                                + GoQuote.of(usual)
                                 + ")");
     }
 

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.registry.workloads;
 
-import io.jarnetes.apiserver.server.errors.Quote;
+import io.jarnetes.text.GoQuote;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +25,7 @@ record IndexList(long total, @Nullable String complaint) {
             if (limits.length > 2) {
                 return wrong(
                         "the fragment "
-                                + Quote.go(fragment)
+                                + GoQuote.of(fragment)
                                 + " violates the requirement that an index interval can have at"
                                 + " most two parts separated by '-'");
             }
@@ -77,9 +77,11 @@ record IndexList(long total, @Nullable String complaint) {
 
     private static @Nullable String complaint(String limit, long completions) {
         if (!limit.matches("\\+?[0-9]{1,18}")) {
-            return "cannot convert string to integer for index: " + Quote.go(limit);
+            return "cannot convert string to integer for index: " + GoQuote.of(limit);
         }
-        return Long.parseLong(limit) >= completions ? "too large index: " + Quote.go(limit) : null;
+        return Long.parseLong(limit) >= completions
+                ? "too large index: " + GoQuote.of(limit)
+                : null;
     }
 
     private static String order(long previous, long current) {

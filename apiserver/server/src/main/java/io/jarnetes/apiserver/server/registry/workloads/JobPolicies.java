@@ -2,8 +2,8 @@ package io.jarnetes.apiserver.server.registry.workloads;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.errors.Quote;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
+import io.jarnetes.text.GoQuote;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -126,7 +126,7 @@ final class JobPolicies {
             errors.required(
                     path,
                     allowed.stream()
-                            .map(Quote::go)
+                            .map(GoQuote::of)
                             .collect(Collectors.joining(" ", "valid values: [", "]")));
         } else if (!allowed.contains(value)) {
             errors.notSupported(path, value, allowed);

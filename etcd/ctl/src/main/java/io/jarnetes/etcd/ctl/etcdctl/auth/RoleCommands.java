@@ -15,7 +15,6 @@ import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.text.Bytes;
-import io.jarnetes.etcd.ctl.text.Quote;
 import io.jarnetes.etcd.proto.authpb.Permission;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthRoleAddRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthRoleAddResponse;
@@ -29,6 +28,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.AuthRoleListRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthRoleListResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthRoleRevokePermissionRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthRoleRevokePermissionResponse;
+import io.jarnetes.text.GoQuote;
 import java.util.List;
 import java.util.Locale;
 
@@ -154,7 +154,7 @@ public final class RoleCommands {
             fields.header(response.getHeader());
             StringBuilder roles = new StringBuilder("\"Roles\" :");
             response.getRolesList()
-                    .forEach(role -> roles.append(' ').append(Quote.quote(Bytes.of(role))));
+                    .forEach(role -> roles.append(' ').append(GoQuote.ofBytes(Bytes.of(role))));
             fields.out().println(roles);
         }
 

@@ -12,12 +12,12 @@ import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.text.Bytes;
-import io.jarnetes.etcd.ctl.text.Quote;
 import io.jarnetes.etcd.proto.etcdserverpb.CompactionRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.DefragmentRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.DeleteRangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.DeleteRangeResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
+import io.jarnetes.text.GoQuote;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -102,7 +102,7 @@ public final class CheckCommands {
                 throw new ExitException(
                         ExitException.INVALID_INPUT,
                         "prefix %s has keys. Delete with 'etcdctl del --prefix %s' first"
-                                .formatted(Quote.quote(prefix.get()), prefix.get()));
+                                .formatted(GoQuote.ofBytes(prefix.get()), prefix.get()));
             }
         }
 
@@ -146,7 +146,7 @@ public final class CheckCommands {
         }
 
         private void defragment(String endpoint) {
-            session.tool().out().println("Defragmenting " + Quote.quote(endpoint));
+            session.tool().out().println("Defragmenting " + GoQuote.ofBytes(endpoint));
             try (Client client =
                     session.client(session.config().withEndpoints(List.of(endpoint)))) {
                 client.call(
@@ -154,7 +154,7 @@ public final class CheckCommands {
                         DefragmentRequest.getDefaultInstance(),
                         Deadline.in(CLEANUP_TIME));
             }
-            session.tool().out().println("Defragmented " + Quote.quote(endpoint));
+            session.tool().out().println("Defragmented " + GoQuote.ofBytes(endpoint));
         }
     }
 

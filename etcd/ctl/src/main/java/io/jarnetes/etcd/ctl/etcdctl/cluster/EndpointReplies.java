@@ -1,6 +1,5 @@
 package io.jarnetes.etcd.ctl.etcdctl.cluster;
 
-import io.jarnetes.base.flags.GoValues;
 import io.jarnetes.etcd.ctl.etcdctl.session.Display;
 import io.jarnetes.etcd.ctl.etcdctl.session.Fields;
 import io.jarnetes.etcd.ctl.etcdctl.session.Reply;
@@ -9,6 +8,7 @@ import io.jarnetes.etcd.ctl.text.Humanize;
 import io.jarnetes.etcd.ctl.text.Table;
 import io.jarnetes.etcd.proto.etcdserverpb.HashKVResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.StatusResponse;
+import io.jarnetes.text.GoDuration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,7 +32,7 @@ final class EndpointReplies {
     record Health(String endpoint, String took, String error) {
         static Health after(Duration took, String endpoint, String error) {
             // Convert the text to UTF-8 bytes, because durations below a millisecond contain a µ.
-            return new Health(endpoint, Bytes.of(GoValues.text(took)), error);
+            return new Health(endpoint, Bytes.of(GoDuration.format(took)), error);
         }
     }
 

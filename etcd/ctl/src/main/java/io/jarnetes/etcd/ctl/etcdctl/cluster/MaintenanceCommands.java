@@ -2,7 +2,6 @@ package io.jarnetes.etcd.ctl.etcdctl.cluster;
 
 import com.google.protobuf.Message;
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.base.flags.GoValues;
 import io.jarnetes.etcd.ctl.client.Client;
 import io.jarnetes.etcd.ctl.client.ClientException;
 import io.jarnetes.etcd.ctl.client.Method;
@@ -29,6 +28,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.MoveLeaderRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.MoveLeaderResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.StatusRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.StatusResponse;
+import io.jarnetes.text.GoDuration;
 import java.time.Duration;
 import java.util.List;
 
@@ -213,7 +213,7 @@ public final class MaintenanceCommands {
     /** The end of a message, which has the duration since 3.6. */
     private static String took(Tool tool, long began, String end) {
         Duration time = Duration.ofNanos(System.nanoTime() - began);
-        return tool.at35() ? "" : ". took " + Bytes.of(GoValues.text(time)) + end;
+        return tool.at35() ? "" : ". took " + Bytes.of(GoDuration.format(time)) + end;
     }
 
     public static Command moveLeader(Tool tool) {

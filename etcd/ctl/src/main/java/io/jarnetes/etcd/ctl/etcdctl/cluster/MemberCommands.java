@@ -12,7 +12,6 @@ import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
 import io.jarnetes.etcd.ctl.etcdutl.PeerUrls;
 import io.jarnetes.etcd.ctl.text.Bytes;
-import io.jarnetes.etcd.ctl.text.Quote;
 import io.jarnetes.etcd.proto.etcdserverpb.Member;
 import io.jarnetes.etcd.proto.etcdserverpb.MemberAddRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.MemberAddResponse;
@@ -24,6 +23,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.MemberRemoveResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.MemberUpdateRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.MemberUpdateResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.ResponseHeader;
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -111,9 +111,9 @@ public final class MemberCommands {
             }
         }
         tool.out().println();
-        tool.out().println("ETCD_NAME=" + Quote.quote(name));
-        tool.out().println("ETCD_INITIAL_CLUSTER=" + Quote.quote(String.join(",", cluster)));
-        tool.out().println("ETCD_INITIAL_ADVERTISE_PEER_URLS=" + Quote.quote(urls));
+        tool.out().println("ETCD_NAME=" + GoQuote.ofBytes(name));
+        tool.out().println("ETCD_INITIAL_CLUSTER=" + GoQuote.ofBytes(String.join(",", cluster)));
+        tool.out().println("ETCD_INITIAL_ADVERTISE_PEER_URLS=" + GoQuote.ofBytes(urls));
         tool.out().println("ETCD_INITIAL_CLUSTER_STATE=\"existing\"");
     }
 

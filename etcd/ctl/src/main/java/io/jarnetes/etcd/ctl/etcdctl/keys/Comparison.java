@@ -4,10 +4,10 @@ import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.etcdctl.session.Numbers;
 import io.jarnetes.etcd.ctl.etcdctl.session.Numbers.NumberException;
 import io.jarnetes.etcd.ctl.text.Bytes;
-import io.jarnetes.etcd.ctl.text.Quote;
 import io.jarnetes.etcd.proto.etcdserverpb.Compare;
 import io.jarnetes.etcd.proto.etcdserverpb.Compare.CompareResult;
 import io.jarnetes.etcd.proto.etcdserverpb.Compare.CompareTarget;
+import io.jarnetes.text.GoQuote;
 
 /** A condition of a transaction: {@code mod("key") > "3"}. */
 final class Comparison {
@@ -55,16 +55,21 @@ final class Comparison {
         }
         throw wrong(
                 "malformed comparison: %s; got %s(%s) %s %s"
-                        .formatted(line, target, Quote.quote(key), operator, Quote.quote(value)));
+                        .formatted(
+                                line,
+                                target,
+                                GoQuote.ofBytes(key),
+                                operator,
+                                GoQuote.ofBytes(value)));
     }
 
     private static int literal(String text) {
         boolean quoted = text.startsWith("\"") || text.startsWith("`");
-        return quoted ? Quote.end(text, 0) : -1;
+        return quoted ? GoQuote.end(text, 0) : -1;
     }
 
     private String unquoted(String literal) {
-        String bytes = Quote.unquote(literal);
+        String bytes = GoQuote.unquote(literal);
         if (bytes == null) {
             throw wrong("malformed comparison: " + line + " (invalid syntax)");
         }

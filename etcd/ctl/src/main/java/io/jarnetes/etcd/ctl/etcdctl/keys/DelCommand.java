@@ -7,9 +7,9 @@ import io.jarnetes.etcd.ctl.command.Command;
 import io.jarnetes.etcd.ctl.etcdctl.session.KeyRange;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
-import io.jarnetes.etcd.ctl.text.Quote;
 import io.jarnetes.etcd.proto.etcdserverpb.DeleteRangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.DeleteRangeResponse;
+import io.jarnetes.text.GoQuote;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -82,7 +82,7 @@ public final class DelCommand {
                         "Warning: Keys between %s and %s will be deleted. Please interrupt the"
                                 + " command within next 2 seconds to cancel. You can provide"
                                 + " `--range` flag to avoid the delay.%n",
-                        Quote.quote(keys.key()), Quote.quote(keys.end()));
+                        GoQuote.ofBytes(keys.key()), GoQuote.ofBytes(keys.end()));
         long end = System.nanoTime() + WARNING_NANOS;
         for (long left = WARNING_NANOS; left > 0; left = end - System.nanoTime()) {
             LockSupport.parkNanos(left);

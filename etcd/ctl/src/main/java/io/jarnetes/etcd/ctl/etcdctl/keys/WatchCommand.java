@@ -12,8 +12,8 @@ import io.jarnetes.etcd.ctl.etcdctl.session.KeyRange;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Terminal;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
-import io.jarnetes.etcd.ctl.text.Quote;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchCreateRequest;
+import io.jarnetes.text.GoQuote;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -89,7 +89,7 @@ public final class WatchCommand {
         if (WatchArguments.key(tool.env()).isEmpty() && !end.isEmpty()) {
             throw Session.badArguments(
                     "ETCDCTL_WATCH_KEY is empty but got ETCDCTL_WATCH_RANGE_END="
-                            + Quote.quote(end));
+                            + GoQuote.ofBytes(end));
         }
         if (options.interactive().get()) {
             interactive();

@@ -11,9 +11,9 @@ import io.jarnetes.etcd.ctl.etcdctl.session.Reply;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
 import io.jarnetes.etcd.ctl.text.Bytes;
-import io.jarnetes.etcd.ctl.text.Quote;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchResponse;
 import io.jarnetes.etcd.proto.mvccpb.Event;
+import io.jarnetes.text.GoQuote;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,12 +75,14 @@ record WatchPrinter(Session session, List<String> command) {
         Map<String, String> env = new LinkedHashMap<>();
         env.put("ETCD_WATCH_REVISION", "" + response.getHeader().getRevision());
         env.put("ETCD_WATCH_EVENT_TYPE", "\"" + event.getType() + "\"");
-        env.put("ETCD_WATCH_KEY", Quote.quote(Bytes.of(event.getKv().getKey())));
-        env.put("ETCD_WATCH_VALUE", Quote.quote(Bytes.of(event.getKv().getValue())));
+        env.put("ETCD_WATCH_KEY", GoQuote.ofBytes(Bytes.of(event.getKv().getKey())));
+        env.put("ETCD_WATCH_VALUE", GoQuote.ofBytes(Bytes.of(event.getKv().getValue())));
         String problem = ChildExit.run(session.tool(), command, env).problem();
         if (!problem.isEmpty()) {
             String words =
-                    command.stream().map(Quote::quote).collect(Collectors.joining(" ", "[", "]"));
+                    command.stream()
+                            .map(GoQuote::ofBytes)
+                            .collect(Collectors.joining(" ", "[", "]"));
             session.tool().err().println("command " + words + " error (" + problem + ")");
             session.tool().stop().end(ExitException.ERROR);
         }

@@ -1,7 +1,7 @@
 package io.jarnetes.etcd.ctl.etcdctl.keys;
 
 import io.jarnetes.etcd.ctl.command.ExitException;
-import io.jarnetes.etcd.ctl.text.Quote;
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -22,7 +22,7 @@ final class Words {
             if (word.startsWith("'")) {
                 word = word.substring(1, word.length() - 1);
             } else if (word.startsWith("\"")) {
-                word = Quote.unquote(word);
+                word = GoQuote.unquote(word);
                 if (word == null) {
                     throw new ExitException(
                             ExitException.INVALID_INPUT, "invalid syntax scanning quoted string");

@@ -1,6 +1,7 @@
 package io.jarnetes.etcd.ctl.etcdctl.session;
 
 import io.jarnetes.etcd.ctl.text.Bytes;
+import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.List;
@@ -50,7 +51,7 @@ public record ChildExit(int status, String problem) {
             return new ChildExit(
                     1,
                     "exec: "
-                            + io.jarnetes.etcd.ctl.text.Quote.quote(words.getFirst())
+                            + GoQuote.ofBytes(words.getFirst())
                             + ": executable file not found in $PATH");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -1,9 +1,9 @@
 package io.jarnetes.etcd.ctl.etcdctl.session;
 
 import io.jarnetes.etcd.ctl.text.Bytes;
-import io.jarnetes.etcd.ctl.text.Quote;
 import io.jarnetes.etcd.proto.etcdserverpb.ResponseHeader;
 import io.jarnetes.etcd.proto.mvccpb.KeyValue;
+import io.jarnetes.text.GoQuote;
 import java.io.PrintStream;
 
 /**
@@ -19,7 +19,7 @@ public record Fields(PrintStream out, boolean hex, boolean at35) {
 
     /** Prints a string of bytes in quotes. */
     public void quoted(String name, String bytes) {
-        field(name, Quote.quote(bytes));
+        field(name, GoQuote.ofBytes(bytes));
     }
 
     /** Prints the id of a member or a cluster. */

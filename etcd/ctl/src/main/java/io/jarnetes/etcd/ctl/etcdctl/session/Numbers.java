@@ -1,7 +1,7 @@
 package io.jarnetes.etcd.ctl.etcdctl.session;
 
 import io.jarnetes.etcd.ctl.command.ExitException;
-import io.jarnetes.etcd.ctl.text.Quote;
+import io.jarnetes.text.GoQuote;
 import java.math.BigInteger;
 
 /** Parses numbers on the command line, with the error texts of Go's strconv. */
@@ -16,7 +16,7 @@ public final class Numbers {
         private static final long serialVersionUID = 1L;
 
         private NumberException(String function, String word, String why) {
-            super("strconv." + function + ": parsing " + Quote.quote(word) + ": " + why);
+            super("strconv." + function + ": parsing " + GoQuote.ofBytes(word) + ": " + why);
         }
     }
 

@@ -1,45 +1,55 @@
-package io.jarnetes.etcd.ctl.text;
+package io.jarnetes.text;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import java.util.Collection;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** Writes and reads Go's string literals, like {@code %q}. */
-public final class Quote {
+/** Writes and reads Go's string literals. Upstream's messages show names and values this way. */
+public final class GoQuote {
     private static final String ESCAPES = "abfnrtv\\'\"";
     private static final String ESCAPED = "\u0007\b\f\n\r\t\u000b\\'\"";
     private static final int OCTAL_DIGITS = 3;
 
-    private Quote() {}
+    private GoQuote() {}
 
-    /** The bytes in double quotes, with escapes for unprintable characters. */
-    public static String quote(String bytes) {
-        StringBuilder text = new StringBuilder("\"");
-        for (int at = 0; at < bytes.length(); ) {
-            int length = runeLength(bytes, at);
-            if (length == 0) {
-                text.append("\\x%02x".formatted((int) bytes.charAt(at)));
-                at++;
-                continue;
-            }
-            String rune = bytes.substring(at, at + length);
-            rune(text, Bytes.text(rune).codePointAt(0), rune);
-            at += length;
+    /** Go's {@code %q}: the text in double quotes, with escapes for unprintable characters. */
+    public static String of(String text) {
+        StringBuilder out = new StringBuilder(text.length() + 2).append('"');
+        for (int at = 0; at < text.length(); at = text.offsetByCodePoints(at, 1)) {
+            append(out, text.codePointAt(at), '\'');
         }
-        return text.append('"').toString();
+        return out.append('"').toString();
     }
 
-    private static void rune(StringBuilder text, int rune, String bytes) {
-        int escape = rune == '\'' ? -1 : ESCAPED.indexOf(rune);
+    /** Like {@link #of} for bytes that needn't be UTF-8. Both strings have a char for each byte. */
+    public static String ofBytes(String bytes) {
+        return Utf8.encode(of(Utf8.decode(bytes)));
+    }
+
+    /** Go's {@code %q} of a slice: {@code ["a" "b"]}. */
+    public static String list(Collection<String> texts) {
+        StringJoiner out = new StringJoiner(" ", "[", "]");
+        texts.forEach(text -> out.add(of(text)));
+        return out.toString();
+    }
+
+    /** Go's {@code %q} of one character, in single quotes. */
+    public static String rune(int rune) {
+        StringBuilder out = new StringBuilder("'");
+        append(out, rune, '"');
+        return out.append('\'').toString();
+    }
+
+    private static void append(StringBuilder out, int rune, char otherQuote) {
+        int escape = rune == otherQuote ? -1 : ESCAPED.indexOf(rune);
         if (escape >= 0) {
-            text.append('\\').append(ESCAPES.charAt(escape));
+            out.append('\\').append(ESCAPES.charAt(escape));
         } else if (isPrintable(rune)) {
-            text.append(bytes);
-        } else if (rune < ' ' || rune == 0x7f) {
-            text.append("\\x%02x".formatted(rune));
+            out.appendCodePoint(rune);
+        } else if (rune < 0x80 || Utf8.isInvalidByte(rune)) {
+            out.append("\\x%02x".formatted(rune & 0xff));
         } else {
-            text.append((rune < 0x10000 ? "\\u%04x" : "\\U%08x").formatted(rune));
+            out.append((rune < 0x10000 ? "\\u%04x" : "\\U%08x").formatted(rune));
         }
     }
 
@@ -64,25 +74,6 @@ public final class Quote {
         };
     }
 
-    /** The number of bytes of the UTF-8 character at this position; 0 if the bytes are invalid. */
-    static int runeLength(String bytes, int at) {
-        char first = bytes.charAt(at);
-        int length = first < 0x80 ? 1 : first < 0xc2 ? 0 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
-        if (length <= 1) {
-            return length;
-        }
-        if (first > 0xf4 || at + length > bytes.length()) {
-            return 0;
-        }
-        String rune = bytes.substring(at, at + length);
-        // Java replaces invalid bytes by the replacement character. So the bytes were valid if
-        // decoding and encoding them again gives the same bytes.
-        return new String(new String(rune.getBytes(ISO_8859_1), UTF_8).getBytes(UTF_8), ISO_8859_1)
-                        .equals(rune)
-                ? length
-                : 0;
-    }
-
     /**
      * The position after the closing quote of the literal that begins here; -1 if it isn't closed.
      */
@@ -101,6 +92,7 @@ public final class Quote {
 
     /**
      * The bytes that a literal in double quotes or backquotes stands for; null if it is invalid.
+     * Both strings have a char for each byte.
      */
     public static @Nullable String unquote(String literal) {
         int last = literal.length() - 1;
@@ -152,7 +144,7 @@ public final class Quote {
             if (value < 0 || value > (isByte ? 0xff : Character.MAX_CODE_POINT)) {
                 return null;
             }
-            bytes.append(isByte ? "" + (char) value : Bytes.of(Character.toString((int) value)));
+            bytes.append(isByte ? "" + (char) value : Utf8.encode(Character.toString((int) value)));
             at = from + digits - 1;
         }
         return bytes.toString();

@@ -1,0 +1,33 @@
+package io.jarnetes.text;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+
+/** Converts between text and Go's strings, which may hold any bytes: here one in each char. */
+final class Utf8 {
+    private Utf8() {}
+
+    static String encode(String text) {
+        return new String(text.getBytes(UTF_8), ISO_8859_1);
+    }
+
+    /** Each invalid byte becomes a lone surrogate that ends with it, which no valid text has. */
+    static String decode(String bytes) {
+        ByteBuffer in = ByteBuffer.wrap(bytes.getBytes(ISO_8859_1));
+        CharBuffer out = CharBuffer.allocate(bytes.length());
+        CharsetDecoder decoder = UTF_8.newDecoder();
+        while (decoder.decode(in, out, true).isError()) {
+            out.put((char) (Character.MIN_LOW_SURROGATE + (in.get() & 0xff)));
+        }
+        return out.flip().toString();
+    }
+
+    /** Whether {@link #decode} made this code point of an invalid byte. */
+    static boolean isInvalidByte(int rune) {
+        return rune >= 0xdc80 && rune <= 0xdcff;
+    }
+}
