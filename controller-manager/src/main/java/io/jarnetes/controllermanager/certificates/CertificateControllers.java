@@ -2,7 +2,6 @@ package io.jarnetes.controllermanager.certificates;
 
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.tls.Followed;
-import io.jarnetes.base.tls.Pem;
 import io.jarnetes.controllermanager.framework.Controller;
 import io.jarnetes.controllermanager.framework.ControllerContext;
 import io.jarnetes.controllermanager.framework.Keyed;
@@ -15,6 +14,7 @@ import io.jarnetes.kubemodel.Condition;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.access.CertificateSigningRequest;
+import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

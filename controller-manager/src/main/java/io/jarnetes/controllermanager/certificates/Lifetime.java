@@ -1,9 +1,9 @@
 package io.jarnetes.controllermanager.certificates;
 
-import io.jarnetes.base.tls.Pem;
 import io.jarnetes.kubemodel.Condition;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.access.CertificateSigningRequest;
+import io.jarnetes.text.pem.Pem;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

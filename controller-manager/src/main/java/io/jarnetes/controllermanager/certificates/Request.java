@@ -1,8 +1,8 @@
 package io.jarnetes.controllermanager.certificates;
 
-import io.jarnetes.base.tls.Pem;
 import io.jarnetes.base.tls.Subjects;
 import io.jarnetes.kubemodel.objects.access.CertificateSigningRequest;
+import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.jarnetes.controllermanager.certificates;
 
-import io.jarnetes.base.tls.Pem;
 import io.jarnetes.pki.CertificateAuthority;
+import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;

@@ -1,8 +1,8 @@
 package io.jarnetes.controllermanager.token;
 
-import io.jarnetes.base.tls.Pem;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.text.pem.Pem;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;

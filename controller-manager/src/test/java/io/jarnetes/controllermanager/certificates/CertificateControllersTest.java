@@ -2,7 +2,6 @@ package io.jarnetes.controllermanager.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.tls.Pem;
 import io.jarnetes.controllermanager.framework.Settings;
 import io.jarnetes.controllermanager.framework.World;
 import io.jarnetes.kubeclient.Resource;
@@ -10,6 +9,7 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.pki.Algorithm;
 import io.jarnetes.pki.CertificateAuthority;
+import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

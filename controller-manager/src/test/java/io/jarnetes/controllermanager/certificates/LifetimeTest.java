@@ -2,12 +2,12 @@ package io.jarnetes.controllermanager.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.tls.Pem;
 import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.access.CertificateSigningRequest;
 import io.jarnetes.pki.Algorithm;
 import io.jarnetes.pki.CertificateAuthority;
+import io.jarnetes.text.pem.Pem;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.security.cert.CertificateEncodingException;

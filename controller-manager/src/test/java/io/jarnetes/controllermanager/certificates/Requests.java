@@ -1,9 +1,9 @@
 package io.jarnetes.controllermanager.certificates;
 
-import io.jarnetes.base.tls.Pem;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.pki.Algorithm;
+import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

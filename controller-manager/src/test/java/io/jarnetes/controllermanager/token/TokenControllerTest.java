@@ -2,13 +2,13 @@ package io.jarnetes.controllermanager.token;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.tls.Pem;
 import io.jarnetes.controllermanager.framework.Settings;
 import io.jarnetes.controllermanager.framework.World;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.pem.Pem;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;

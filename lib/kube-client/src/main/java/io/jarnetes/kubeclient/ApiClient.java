@@ -1,9 +1,7 @@
 package io.jarnetes.kubeclient;
 
 import io.jarnetes.base.tls.Followed;
-import io.jarnetes.base.tls.Pem;
 import io.jarnetes.base.tls.Tls;
-import io.jarnetes.base.tls.TlsException;
 import io.jarnetes.kubeclient.http.ClientLoop;
 import io.jarnetes.kubeclient.http.ClientRequest;
 import io.jarnetes.kubeclient.http.ClientResponse;
@@ -13,6 +11,8 @@ import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.access.SubjectAccessReview;
+import io.jarnetes.text.pem.Pem;
+import io.jarnetes.text.pem.TlsException;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,9 +1,9 @@
 package io.jarnetes.kubeclient;
 
-import io.jarnetes.base.tls.Pem;
-import io.jarnetes.base.tls.TlsException;
 import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
+import io.jarnetes.text.pem.Pem;
+import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -84,7 +84,7 @@ public record KubeConfig(
     /**
      * The same configuration with the present content of its files.
      *
-     * @throws io.jarnetes.base.tls.TlsException when one can't be read
+     * @throws io.jarnetes.text.pem.TlsException when one can't be read
      */
     KubeConfig readAgain() {
         return new KubeConfig(

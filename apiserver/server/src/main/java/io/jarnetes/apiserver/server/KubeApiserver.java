@@ -9,7 +9,7 @@ import io.jarnetes.base.ServiceManager;
 import io.jarnetes.base.flags.FlagException;
 import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.log.Log;
-import io.jarnetes.base.tls.TlsException;
+import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.AccessDeniedException;

@@ -3,10 +3,10 @@ package io.jarnetes.apiserver.server;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.tls.Followed;
-import io.jarnetes.base.tls.Pem;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.pki.PkiException;
 import io.jarnetes.pki.SelfSigned;
+import io.jarnetes.text.pem.Pem;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -42,7 +42,7 @@ final class ServingCertificate {
 
     /**
      * @throws IOException when a made certificate can't be written
-     * @throws io.jarnetes.base.tls.TlsException when a given one can't be read
+     * @throws io.jarnetes.text.pem.TlsException when a given one can't be read
      */
     static ServingCertificate of(ApiServerConfig.Serving serving, InetAddress advertise, Log log)
             throws IOException {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.TestPorts;
 import io.jarnetes.base.log.KlogLog;
-import io.jarnetes.base.tls.Pem;
+import io.jarnetes.text.pem.Pem;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

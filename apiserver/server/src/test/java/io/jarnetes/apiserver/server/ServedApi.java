@@ -7,7 +7,7 @@ import io.jarnetes.apiserver.server.storage.etcd.EtcdConnection;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.flags.FlagException;
 import io.jarnetes.base.log.Log;
-import io.jarnetes.base.tls.Pem;
+import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server;
 
-import io.jarnetes.base.tls.Pem;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.pki.SelfSigned;
+import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;

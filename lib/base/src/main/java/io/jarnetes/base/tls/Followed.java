@@ -1,6 +1,7 @@
 package io.jarnetes.base.tls;
 
 import io.jarnetes.base.BargingLock;
+import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.jarnetes.base.tls;
 
+import io.jarnetes.text.pem.DerReader;
 import io.netty.util.NetUtil;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package io.jarnetes.base.tls;
 
+import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;

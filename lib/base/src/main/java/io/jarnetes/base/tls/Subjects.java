@@ -1,5 +1,6 @@
 package io.jarnetes.base.tls;
 
+import io.jarnetes.text.pem.DerReader;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;

@@ -5,6 +5,9 @@ import io.jarnetes.base.tls.context.FollowingContext;
 import io.jarnetes.base.tls.context.HelloReader;
 import io.jarnetes.base.tls.context.ServerContext;
 import io.jarnetes.base.tls.context.TwoEngines;
+import io.jarnetes.text.pem.KeyMatch;
+import io.jarnetes.text.pem.Pem;
+import io.jarnetes.text.pem.TlsException;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
@@ -102,15 +105,8 @@ public final class Tls {
         public static Identity parse(
                 String certificate, String certificateName, String key, String keyName) {
             List<X509Certificate> chain = Pem.certificates(certificate, certificateName);
-            byte[] pkcs8 = Pem.pkcs8Bytes(key, keyName);
-            Identity identity = new Identity(chain, Pem.key(pkcs8, keyName));
-            String mismatch =
-                    KeyMatch.mismatch(chain.getFirst().getPublicKey(), identity.key, pkcs8);
-            if (mismatch != null) {
-                throw new TlsException(
-                        mismatch + ": certificate " + certificateName + ", key " + keyName);
-            }
-            return identity;
+            return new Identity(
+                    chain, KeyMatch.keyOf(chain.getFirst(), certificateName, key, keyName));
         }
 
         /** Whether BoringSSL can sign with it, and accepts it as the other side's certificate. */

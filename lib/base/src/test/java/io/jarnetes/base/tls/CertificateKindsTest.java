@@ -3,6 +3,7 @@ package io.jarnetes.base.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Eventually;
+import io.jarnetes.text.pem.Pem;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslContext;

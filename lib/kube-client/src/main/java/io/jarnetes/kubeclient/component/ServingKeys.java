@@ -2,7 +2,7 @@ package io.jarnetes.kubeclient.component;
 
 import io.jarnetes.base.tls.Followed;
 import io.jarnetes.base.tls.Tls;
-import io.jarnetes.base.tls.TlsException;
+import io.jarnetes.text.pem.TlsException;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.authentication;
 
-import io.jarnetes.base.tls.Pem;
 import io.jarnetes.base.tls.Tls;
-import io.jarnetes.base.tls.TlsException;
+import io.jarnetes.text.pem.Pem;
+import io.jarnetes.text.pem.TlsException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;

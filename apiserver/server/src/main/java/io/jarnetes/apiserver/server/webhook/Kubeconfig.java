@@ -1,12 +1,12 @@
 package io.jarnetes.apiserver.server.webhook;
 
-import io.jarnetes.base.tls.Pem;
 import io.jarnetes.base.tls.SocketTls;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
+import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -44,7 +44,7 @@ public final class Client implements AutoCloseable {
     /**
      * Logs in if a user is given. Otherwise it connects at the first request.
      *
-     * @throws io.jarnetes.base.tls.TlsException if a file can't be used
+     * @throws io.jarnetes.text.pem.TlsException if a file can't be used
      * @throws ClientException if the login fails
      */
     public Client(ClientConfig config, ClientLog log) {

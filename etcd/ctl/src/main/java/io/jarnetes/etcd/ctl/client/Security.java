@@ -1,9 +1,9 @@
 package io.jarnetes.etcd.ctl.client;
 
-import io.jarnetes.base.tls.Pem;
 import io.jarnetes.base.tls.SocketTls;
 import io.jarnetes.base.tls.Tls;
-import io.jarnetes.base.tls.TlsException;
+import io.jarnetes.text.pem.Pem;
+import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

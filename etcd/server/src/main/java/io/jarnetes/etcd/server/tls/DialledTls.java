@@ -1,8 +1,8 @@
 package io.jarnetes.etcd.server.tls;
 
-import io.jarnetes.base.tls.Pem;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.etcd.server.config.BootException;
+import io.jarnetes.text.pem.Pem;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.nio.file.Path;

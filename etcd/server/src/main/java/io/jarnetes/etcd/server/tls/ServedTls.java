@@ -31,7 +31,7 @@ public record ServedTls(
     /**
      * Reads all certificates, keys and authorities that the configuration names.
      *
-     * @throws io.jarnetes.base.tls.TlsException if one can't be used
+     * @throws io.jarnetes.text.pem.TlsException if one can't be used
      * @throws BootException if an {@code https} URL has none
      */
     public static ServedTls of(EtcdConfig config) {

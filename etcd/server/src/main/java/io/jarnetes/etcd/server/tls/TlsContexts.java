@@ -1,10 +1,10 @@
 package io.jarnetes.etcd.server.tls;
 
 import io.jarnetes.base.tls.Followed;
-import io.jarnetes.base.tls.Pem;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.pki.SelfSigned;
+import io.jarnetes.text.pem.Pem;
 import io.netty.handler.ssl.SslContext;
 import java.nio.file.Path;
 import java.security.SecureRandom;

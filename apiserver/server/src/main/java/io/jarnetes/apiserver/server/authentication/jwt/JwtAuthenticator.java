@@ -4,7 +4,7 @@ import io.jarnetes.apiserver.server.authentication.Authentication;
 import io.jarnetes.apiserver.server.authentication.AuthenticationException;
 import io.jarnetes.apiserver.server.authentication.UnverifiedToken;
 import io.jarnetes.apiserver.server.remote.HttpsFetcher;
-import io.jarnetes.base.tls.Pem;
+import io.jarnetes.text.pem.Pem;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;

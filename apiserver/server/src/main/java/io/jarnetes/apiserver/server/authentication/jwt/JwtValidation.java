@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.authentication.jwt;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.base.tls.Pem;
-import io.jarnetes.base.tls.TlsException;
+import io.jarnetes.text.pem.Pem;
+import io.jarnetes.text.pem.TlsException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;

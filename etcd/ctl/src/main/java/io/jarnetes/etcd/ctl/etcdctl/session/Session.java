@@ -3,7 +3,6 @@ package io.jarnetes.etcd.ctl.etcdctl.session;
 import com.google.protobuf.MessageLite;
 import io.jarnetes.base.SrvRecords;
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.base.tls.TlsException;
 import io.jarnetes.etcd.ctl.client.Client;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.etcd.ctl.client.ClientConfig.Login;
@@ -16,6 +15,7 @@ import io.jarnetes.etcd.ctl.command.Command;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.text.Bytes;
+import io.jarnetes.text.pem.TlsException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

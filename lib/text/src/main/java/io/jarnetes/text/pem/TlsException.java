@@ -1,4 +1,4 @@
-package io.jarnetes.base.tls;
+package io.jarnetes.text.pem;
 
 /** A certificate or key that can't be read or used; the message names the file and what to do. */
 public final class TlsException extends RuntimeException {

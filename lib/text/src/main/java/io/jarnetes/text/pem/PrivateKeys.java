@@ -1,4 +1,4 @@
-package io.jarnetes.base.tls;
+package io.jarnetes.text.pem;
 
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;

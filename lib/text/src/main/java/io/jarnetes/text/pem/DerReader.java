@@ -1,4 +1,4 @@
-package io.jarnetes.base.tls;
+package io.jarnetes.text.pem;
 
 import java.util.Arrays;
 
@@ -8,18 +8,18 @@ import java.util.Arrays;
  *
  * <p>All methods throw {@link IllegalArgumentException} when the bytes aren't such values.
  */
-final class DerReader {
+public final class DerReader {
 
-    static final int INTEGER = 0x02;
-    static final int BIT_STRING = 0x03;
-    static final int OCTET_STRING = 0x04;
-    static final int SEQUENCE = 0x30;
+    public static final int INTEGER = 0x02;
+    public static final int BIT_STRING = 0x03;
+    public static final int OCTET_STRING = 0x04;
+    public static final int SEQUENCE = 0x30;
 
     private final byte[] data;
     private final int end;
     private int at;
 
-    DerReader(byte[] data) {
+    public DerReader(byte[] data) {
         this(data, 0, data.length);
     }
 
@@ -29,22 +29,22 @@ final class DerReader {
         this.end = end;
     }
 
-    boolean hasNext() {
+    public boolean hasNext() {
         return at < end;
     }
 
     /** Whether a value with this tag comes next. */
-    boolean isNext(int tag) {
+    public boolean isNext(int tag) {
         return at < end && (data[at] & 0xff) == tag;
     }
 
     /** The tag of the next value, which stays the next one. */
-    int tag() {
+    public int tag() {
         return unsigned(at);
     }
 
     /** The content of the next value. */
-    DerReader next() {
+    public DerReader next() {
         int from = at + 2;
         int length = unsigned(at + 1);
         if (length >= 0x80) {
@@ -63,7 +63,7 @@ final class DerReader {
     }
 
     /** The content of the next value, which must have this tag. */
-    DerReader next(int tag) {
+    public DerReader next(int tag) {
         if (!isNext(tag)) {
             throw new IllegalArgumentException(
                     "expected a DER value with tag 0x%02x".formatted(tag));
@@ -72,7 +72,7 @@ final class DerReader {
     }
 
     /** All bytes that are left. */
-    byte[] bytes() {
+    public byte[] bytes() {
         return Arrays.copyOfRange(data, at, end);
     }
 

@@ -1,4 +1,4 @@
-package io.jarnetes.base.tls;
+package io.jarnetes.text.pem;
 
 import static java.util.stream.Collectors.joining;
 
@@ -9,6 +9,7 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAKey;
 import java.util.Arrays;
 import java.util.List;
@@ -20,6 +21,23 @@ public final class KeyMatch {
     private static final byte[] PROBE = "probe".getBytes(StandardCharsets.US_ASCII);
 
     private KeyMatch() {}
+
+    /**
+     * The first private key of a text in PEM. The two names are for errors.
+     *
+     * @throws TlsException when there is none, or it is another certificate's
+     */
+    public static PrivateKey keyOf(
+            X509Certificate certificate, String certificateName, String text, String keyName) {
+        byte[] pkcs8 = Pem.pkcs8Bytes(text, keyName);
+        PrivateKey key = Pem.key(pkcs8, keyName);
+        String mismatch = mismatch(certificate.getPublicKey(), key, pkcs8);
+        if (mismatch != null) {
+            throw new TlsException(
+                    mismatch + ": certificate " + certificateName + ", key " + keyName);
+        }
+        return key;
+    }
 
     /**
      * What is wrong with a certificate and its key in PEM; null if they can be used together.
@@ -83,7 +101,7 @@ public final class KeyMatch {
      *
      * @param pkcs8 the private key as it was read
      */
-    static @Nullable String mismatch(PublicKey certified, PrivateKey key, byte[] pkcs8) {
+    private static @Nullable String mismatch(PublicKey certified, PrivateKey key, byte[] pkcs8) {
         if (!type(certified.getAlgorithm()).equals(type(key.getAlgorithm()))) {
             return "tls: private key type does not match public key type";
         }
