@@ -2,6 +2,7 @@ package io.jarnetes.scheduler;
 
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoDuration;
+import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,14 +81,14 @@ final class ConfigValidation {
             // Upstream's message shows the value of renewDeadline here.
             invalid(
                     "leaderElection.leaseDuration",
-                    quoted(GoDuration.format(renew)),
+                    GoQuote.of(GoDuration.format(renew)),
                     "must be greater than `RenewDeadline`");
         }
         String lock = Trees.scalar(tree, "resourceLock");
         if (!lock.isEmpty() && !lock.equals("leases")) {
             invalid(
                     "leaderElection.resourceLock",
-                    quoted(lock),
+                    GoQuote.of(lock),
                     "resourceLock value must be \"leases\"");
         }
     }
@@ -103,13 +104,9 @@ final class ConfigValidation {
         if (value.isNegative()) {
             invalid(
                     "leaderElection." + field,
-                    quoted(GoDuration.format(value)),
+                    GoQuote.of(GoDuration.format(value)),
                     "must be greater than zero");
         }
-    }
-
-    private static String quoted(String text) {
-        return '"' + text + '"';
     }
 
     private void profiles(JsonNode profiles) {
@@ -146,7 +143,7 @@ final class ConfigValidation {
                 if (REMOVED.contains(name)) {
                     invalid(
                             "%s.plugins.%s.enabled[%d]".formatted(path, point.getKey(), i),
-                            quoted(name),
+                            GoQuote.of(name),
                             "was invalid in version \"v1\" (KubeSchedulerConfiguration is version"
                                     + " \"kubescheduler.config.k8s.io/v1\")");
                 }

@@ -7,6 +7,7 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.workloads.Deployment;
 import io.jarnetes.kubemodel.objects.workloads.ReplicaSet;
+import io.jarnetes.text.GoQuote;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -76,18 +77,18 @@ final class DeploymentStatus {
                     PROGRESSING,
                     "True",
                     "NewReplicaSetCreated",
-                    "Created new replica set " + quoted(name));
+                    "Created new replica set " + GoQuote.of(name));
         }
     }
 
     void found(String name) {
         if (deployment.hasDeadline() && !edited.condition(PROGRESSING).exists()) {
-            set(PROGRESSING, "True", "FoundNewReplicaSet", "Found new replica set " + quoted(name));
+            set(
+                    PROGRESSING,
+                    "True",
+                    "FoundNewReplicaSet",
+                    "Found new replica set " + GoQuote.of(name));
         }
-    }
-
-    private static String quoted(String name) {
-        return "\"" + name + "\"";
     }
 
     /** Whether the rollout is complete according to the status on the server. */
@@ -171,8 +172,8 @@ final class DeploymentStatus {
         }
         String subject =
                 current == null
-                        ? "Deployment " + quoted(deployment.name())
-                        : "ReplicaSet " + quoted(current.name());
+                        ? "Deployment " + GoQuote.of(deployment.name())
+                        : "ReplicaSet " + GoQuote.of(current.name());
         if (complete(edited)) {
             set(PROGRESSING, "True", NEW_AVAILABLE, subject + " has successfully progressed.");
         } else if (advanced()) {

@@ -1,8 +1,9 @@
 package io.jarnetes.kubemodel;
 
 import io.jarnetes.base.yaml.Nesting;
+import io.jarnetes.text.GoFloat;
+import io.jarnetes.text.JsonQuote;
 import java.io.ByteArrayOutputStream;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +24,6 @@ public final class GoJson {
                     .characterEscapes(new Escapes())
                     .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
                     .build();
-    private static final double SMALLEST_PLAIN = 1e-6;
-    private static final double SMALLEST_EXPONENT = 1e21;
 
     private GoJson() {}
 
@@ -145,43 +144,17 @@ public final class GoJson {
         // Go keeps raw JSON, which we hold as exact decimals, as it came; doubles are values that
         // Go has parsed.
         boolean exact = node.isIntegralNumber() || node.isBigDecimal();
-        out.writeNumber(exact ? node.toString() : number(node.doubleValue()));
-    }
-
-    /**
-     * Go's shortest form of a number: without an exponent from 1e-6 up to 1e21, with one outside.
-     */
-    static String number(double value) {
-        double size = Math.abs(value);
-        BigDecimal exact = new BigDecimal(Double.toString(value)).stripTrailingZeros();
-        if (size == 0 || size >= SMALLEST_PLAIN && size < SMALLEST_EXPONENT) {
-            return size == 0 ? "0" : exact.toPlainString();
-        }
-        String digits = exact.unscaledValue().abs().toString();
-        int exponent = exact.precision() - exact.scale() - 1;
-        String fraction = digits.length() > 1 ? "." + digits.substring(1) : "";
-        String sign = value < 0 ? "-" : "";
-        return sign
-                + digits.charAt(0)
-                + fraction
-                + "e"
-                + (exponent < 0 ? "-" : "+")
-                + Math.abs(exponent);
+        out.writeNumber(exact ? node.toString() : GoFloat.json(node.doubleValue()));
     }
 
     /** Go's escapes where they differ from Jackson's. */
     private static final class Escapes extends CharacterEscapes {
         private static final long serialVersionUID = 1L;
-        private static final int LINE_SEPARATOR = 0x2028;
-        private static final int PARAGRAPH_SEPARATOR = 0x2029;
         private final int[] ascii = standardAsciiEscapesForJSON();
 
         Escapes() {
-            for (char c : "<>&".toCharArray()) {
-                ascii[c] = ESCAPE_CUSTOM;
-            }
-            for (int c = 0; c < ' '; c++) {
-                if (ascii[c] == ESCAPE_STANDARD) {
+            for (int c = 0; c < ascii.length; c++) {
+                if (ascii[c] == ESCAPE_STANDARD || JsonQuote.isUnsafeInHtml(c)) {
                     ascii[c] = ESCAPE_CUSTOM;
                 }
             }
@@ -197,7 +170,7 @@ public final class GoJson {
          */
         @Override
         public @Nullable SerializableString getEscapeSequence(int c) {
-            boolean escaped = c < 0x80 || c == LINE_SEPARATOR || c == PARAGRAPH_SEPARATOR;
+            boolean escaped = c < 0x80 || JsonQuote.isUnsafeInHtml(c);
             return escaped ? new SerializedString(String.format("\\u%04x", c)) : null;
         }
     }

@@ -1,6 +1,7 @@
 package io.jarnetes.kubemodel;
 
 import io.jarnetes.base.yaml.Nesting;
+import io.jarnetes.text.JsonScanner;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -107,17 +108,12 @@ public final class JsonText {
         if (escaped || end > json.length || !Arrays.equals(json, at, end, name, 0, name.length)) {
             return -1;
         }
-        int colon = pastSpace(json, end);
-        int value = colon < json.length && json[colon] == ':' ? pastSpace(json, colon + 1) : -1;
+        int colon = JsonScanner.skipSpace(json, end);
+        int value =
+                colon < json.length && json[colon] == ':'
+                        ? JsonScanner.skipSpace(json, colon + 1)
+                        : -1;
         return value > 0 && value < json.length && json[value] == '{' ? value : -1;
-    }
-
-    private static int pastSpace(byte[] json, int from) {
-        int at = from;
-        while (at < json.length && json[at] <= ' ') {
-            at++;
-        }
-        return at;
     }
 
     /** Where the object that begins at {@code from} ends; -1 if it has no end. */

@@ -1,5 +1,6 @@
 package io.jarnetes.text;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,12 @@ public final class GoQuote {
         return out.append('"').toString();
     }
 
-    /** Like {@link #of} for bytes that needn't be UTF-8. Both strings have a char for each byte. */
+    /** Go's {@code %q} of bytes, which needn't be UTF-8. */
+    public static String of(byte[] bytes) {
+        return of(Utf8.decode(new String(bytes, StandardCharsets.ISO_8859_1)));
+    }
+
+    /** Like {@link #of(byte[])}, but argument and result have a char for each byte. */
     public static String ofBytes(String bytes) {
         return Utf8.encode(of(Utf8.decode(bytes)));
     }

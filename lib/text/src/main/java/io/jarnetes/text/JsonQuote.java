@@ -1,5 +1,6 @@
 package io.jarnetes.text;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -42,6 +43,29 @@ public final class JsonQuote {
             before = ',';
         }
         out.append(texts.isEmpty() ? "null" : "]");
+    }
+
+    /** The text of a string, quotes included, that {@link JsonScanner} has checked. */
+    public static String unquote(byte[] json, int from, int end) {
+        String raw = new String(json, from + 1, end - from - 2, StandardCharsets.UTF_8);
+        if (raw.indexOf('\\') < 0) {
+            return raw;
+        }
+        StringBuilder text = new StringBuilder(raw.length());
+        for (int at = 0; at < raw.length(); at++) {
+            if (raw.charAt(at) != '\\') {
+                text.append(raw.charAt(at));
+                continue;
+            }
+            char kind = raw.charAt(++at);
+            if (kind == 'u') {
+                text.append((char) Integer.parseInt(raw, at + 1, at + 5, 16));
+                at += 4;
+            } else {
+                text.append(kind == '/' ? kind : ESCAPED.charAt(ESCAPES.indexOf(kind)));
+            }
+        }
+        return text.toString();
     }
 
     /** Whether Go escapes this character although JSON doesn't require it. */

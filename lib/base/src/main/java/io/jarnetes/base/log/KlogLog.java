@@ -1,6 +1,6 @@
 package io.jarnetes.base.log;
 
-import io.jarnetes.text.JsonQuote;
+import io.jarnetes.text.GoQuote;
 import java.io.OutputStream;
 import java.time.Clock;
 import java.time.ZoneId;
@@ -70,7 +70,7 @@ public final class KlogLog implements Log {
         line.append(TIME.format(clock.instant().atZone(ZoneId.systemDefault())));
         line.append(String.format(" %7d ", ProcessHandle.current().pid()));
         line.append(caller).append("] ");
-        JsonQuote.appendMinimal(line, message);
+        line.append(GoQuote.of(message));
         textPairs(line, bound);
         textPairs(line, pairs);
         line.append('\n');

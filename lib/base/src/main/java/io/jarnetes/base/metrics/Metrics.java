@@ -1,5 +1,6 @@
 package io.jarnetes.base.metrics;
 
+import io.jarnetes.text.GoFloat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -238,7 +239,7 @@ public final class Metrics {
         String before = pairs.isEmpty() ? "" : pairs + ",";
         for (int i = 0; i <= histogram.bounds.length; i++) {
             count += histogram.counts[i].sum();
-            String bound = i < histogram.bounds.length ? GoFloat.text(histogram.bounds[i]) : "+Inf";
+            String bound = i < histogram.bounds.length ? GoFloat.wide(histogram.bounds[i]) : "+Inf";
             line(out, name + "_bucket", before + "le=\"" + bound + "\"", count);
         }
         line(out, name + "_sum", pairs, histogram.sum.sum());
@@ -250,7 +251,7 @@ public final class Metrics {
         if (!pairs.isEmpty()) {
             out.append('{').append(pairs).append('}');
         }
-        out.append(' ').append(GoFloat.text(value)).append('\n');
+        out.append(' ').append(GoFloat.wide(value)).append('\n');
     }
 
     private static String pairs(List<String> labels, List<String> values) {

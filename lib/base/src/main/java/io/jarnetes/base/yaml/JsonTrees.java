@@ -1,5 +1,6 @@
 package io.jarnetes.base.yaml;
 
+import io.jarnetes.text.GoFloat;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -28,8 +29,7 @@ final class JsonTrees {
             case BigInteger number -> NODES.numberNode(number);
             case Double real -> {
                 if (!Double.isFinite(real)) {
-                    String name = real.isNaN() ? "NaN" : real > 0 ? "+Inf" : "-Inf";
-                    throw new YamlException("json: unsupported value: " + name);
+                    throw new YamlException("json: unsupported value: " + GoFloat.of(real));
                 }
                 yield number(real);
             }

@@ -3,6 +3,7 @@ package io.jarnetes.base.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.text.GoFloat;
 import org.junit.jupiter.api.Test;
 
 class MetricsTest {
@@ -37,10 +38,10 @@ class MetricsTest {
 
     @Test
     void numbersAreWrittenAsInGo() {
-        assertThat(GoFloat.text(3)).isEqualTo("3");
-        assertThat(GoFloat.text(1e21)).isEqualTo("1e+21");
-        assertThat(GoFloat.text(1.5e-7)).isEqualTo("1.5e-07");
-        assertThat(GoFloat.text(2147483648.0)).isEqualTo("2147483648");
+        assertThat(GoFloat.wide(3)).isEqualTo("3");
+        assertThat(GoFloat.wide(1e21)).isEqualTo("1e+21");
+        assertThat(GoFloat.wide(1.5e-7)).isEqualTo("1.5e-07");
+        assertThat(GoFloat.wide(2147483648.0)).isEqualTo("2147483648");
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.schema.FieldSchema.Shape;
 import io.jarnetes.apiserver.schema.ScalarType;
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.TypeSchema;
+import io.jarnetes.text.GoDuration;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -151,7 +152,7 @@ final class Converter {
                 if (!raw.isString()) {
                     throw mismatch(in, raw, "string");
                 }
-                yield raw;
+                yield field.type() == ScalarType.DURATION ? duration(raw) : raw;
             }
             case BOOLEAN -> {
                 if (!raw.isBoolean()) {
@@ -257,6 +258,14 @@ final class Converter {
                         + problems.fieldPath()
                         + " of type "
                         + goType);
+    }
+
+    private static JsonNode duration(JsonNode raw) throws DecodeException {
+        try {
+            return NODES.stringNode(GoDuration.format(GoDuration.parse(raw.stringValue())));
+        } catch (IllegalArgumentException e) {
+            throw new DecodeException(String.valueOf(e.getMessage()));
+        }
     }
 
     private static String goType(FieldSchema field) {

@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.schema.codec;
 
 import io.jarnetes.base.yaml.Nesting;
 import io.jarnetes.text.GoQuote;
+import io.jarnetes.text.JsonScanner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -44,18 +45,22 @@ final class RawJson {
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), body)) {
             JsonToken first = parser.nextToken();
             if (first == null) {
-                throw new DecodeException(GoSyntax.END);
+                throw malformed(body);
             }
             JsonNode read = value(parser, first);
             if (parser.nextToken() != null) {
-                throw new DecodeException(GoSyntax.message(body));
+                throw malformed(body);
             }
             return read;
         } catch (TooDeep e) {
             throw new DecodeException("invalid character '" + e.opening + "' exceeded max depth");
         } catch (JacksonException e) {
-            throw new DecodeException(GoSyntax.message(body));
+            throw malformed(body);
         }
+    }
+
+    private static DecodeException malformed(byte[] body) {
+        return new DecodeException(JsonScanner.complaint(body).orElse("invalid JSON input"));
     }
 
     private JsonNode value(JsonParser parser, JsonToken token) {

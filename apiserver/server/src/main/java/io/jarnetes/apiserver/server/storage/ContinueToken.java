@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.storage;
 
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.text.JsonScanner;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import tools.jackson.core.JacksonException;
@@ -67,11 +68,7 @@ record ContinueToken(long revision, String start) {
     private static String complaint(String text) {
         try {
             byte[] json = Base64.getUrlDecoder().decode(text);
-            return json.length == 0
-                    ? "unexpected end of JSON input"
-                    : "invalid character '"
-                            + (char) (json[0] & 0xff)
-                            + "' looking for beginning of value";
+            return JsonScanner.complaint(json).orElse("invalid JSON input");
         } catch (IllegalArgumentException e) {
             return "illegal base64 data at input byte 0";
         }

@@ -5,6 +5,7 @@ import io.jarnetes.etcd.ctl.text.Bytes;
 import io.jarnetes.etcd.ctl.text.Humanize;
 import io.jarnetes.etcd.ctl.text.Table;
 import io.jarnetes.etcd.storage.mvcc.KeyValueHash;
+import io.jarnetes.text.JsonQuote;
 import java.io.PrintStream;
 import java.util.List;
 
@@ -80,7 +81,7 @@ interface Printer {
                                     status.revision(),
                                     status.totalKey(),
                                     status.totalSize(),
-                                    at35 ? "" : ",\"version\":\"" + status.version() + "\""));
+                                    at35 ? "" : ",\"version\":" + JsonQuote.of(status.version())));
         }
 
         @Override

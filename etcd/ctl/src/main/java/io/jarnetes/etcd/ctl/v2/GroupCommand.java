@@ -3,7 +3,7 @@ package io.jarnetes.etcd.ctl.v2;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.etcd.ctl.client.PlainHttp.Response;
 import io.jarnetes.etcd.ctl.command.ExitException;
-import io.jarnetes.etcd.ctl.text.JsonReader;
+import io.jarnetes.text.JsonReader;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.jarnetes.etcd.ctl.client.PlainHttp.Response;
 import io.jarnetes.etcd.ctl.command.ExitException;
-import io.jarnetes.etcd.ctl.text.JsonReader;
+import io.jarnetes.text.JsonReader;
 import java.math.BigDecimal;
 import java.net.URLEncoder;
 import java.util.Map;

@@ -3,6 +3,7 @@ package io.jarnetes.etcd.server.boot;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.storage.membership.Member;
+import io.jarnetes.text.GoQuote;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -110,7 +111,7 @@ final class InitialCluster {
         List<String> left = advertised.stream().map(URI::toString).sorted().toList();
         List<String> right = named.stream().sorted().toList();
         if (left.size() != right.size()) {
-            return " (len(" + quoted(left) + ") != len(" + quoted(right) + "))";
+            return " (len(" + GoQuote.list(left) + ") != len(" + GoQuote.list(right) + "))";
         }
         for (int i = 0; i < left.size(); i++) {
             if (!left.get(i).equals(right.get(i))) {
@@ -118,10 +119,6 @@ final class InitialCluster {
             }
         }
         return "";
-    }
-
-    private static String quoted(List<String> words) {
-        return words.stream().map(w -> "\"" + w + "\"").collect(Collectors.joining(" ", "[", "]"));
     }
 
     /** The peer URLs of all other members. */

@@ -11,6 +11,8 @@ import io.jarnetes.etcd.rpc.Messages;
 import io.jarnetes.etcd.server.exchange.Exchange;
 import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.exchange.Reply;
+import io.jarnetes.text.BadJsonException;
+import io.jarnetes.text.JsonScanner;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;

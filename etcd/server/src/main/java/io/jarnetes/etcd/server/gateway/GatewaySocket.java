@@ -2,6 +2,8 @@ package io.jarnetes.etcd.server.gateway;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
+import io.jarnetes.text.BadJsonException;
+import io.jarnetes.text.JsonScanner;
 import java.io.ByteArrayOutputStream;
 
 /**

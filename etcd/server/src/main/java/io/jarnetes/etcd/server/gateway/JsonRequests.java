@@ -6,6 +6,9 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.DynamicMessage;
+import io.jarnetes.text.BadJsonException;
+import io.jarnetes.text.JsonQuote;
+import io.jarnetes.text.JsonScanner;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -285,35 +288,9 @@ final class JsonRequests {
 
     /** The string that begins here. */
     private String string() {
-        int from = at + 1;
+        int from = at;
         skip();
-        String raw = new String(text, from, at - 1 - from, StandardCharsets.UTF_8);
-        return raw.indexOf('\\') < 0 ? raw : unescaped(raw);
-    }
-
-    private static String unescaped(String raw) {
-        StringBuilder value = new StringBuilder(raw.length());
-        for (int i = 0; i < raw.length(); i++) {
-            char c = raw.charAt(i);
-            if (c != '\\') {
-                value.append(c);
-                continue;
-            }
-            i++;
-            switch (raw.charAt(i)) {
-                case 'b' -> value.append('\b');
-                case 'f' -> value.append('\f');
-                case 'n' -> value.append('\n');
-                case 'r' -> value.append('\r');
-                case 't' -> value.append('\t');
-                case 'u' -> {
-                    value.append((char) Integer.parseInt(raw.substring(i + 1, i + 5), 16));
-                    i += 4;
-                }
-                default -> value.append(raw.charAt(i));
-            }
-        }
-        return value.toString();
+        return JsonQuote.unquote(text, from, at);
     }
 
     /** Skips the value that begins here. */

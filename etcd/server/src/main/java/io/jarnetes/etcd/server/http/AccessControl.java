@@ -3,6 +3,7 @@ package io.jarnetes.etcd.server.http;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.server.config.MemberOptions.HttpAccess;
 import io.jarnetes.etcd.server.exchange.HttpRequestHead;
+import io.jarnetes.text.GoQuote;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -60,12 +61,12 @@ final class AccessControl {
                 To fix this, choose one of the following options:
                 - Enable TLS, then any HTTPS request will be allowed.
                 - Add the hostname you want to use to the whitelist in settings.
-                  - e.g. etcd --host-whitelist "%s"
+                  - e.g. etcd --host-whitelist %s
 
                 This requirement has been added to help prevent "DNS Rebinding" attacks (CVE-2018-5702).
 
                 """
-                        .formatted(host.replace("\\", "\\\\").replace("\"", "\\\"")));
+                        .formatted(GoQuote.of(host)));
     }
 
     private static String name(String host) {

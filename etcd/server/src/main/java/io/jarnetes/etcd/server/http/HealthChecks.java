@@ -9,6 +9,7 @@ import io.jarnetes.etcd.storage.alarm.AlarmStore.Alarm;
 import io.jarnetes.etcd.storage.alarm.AlarmStore.AlarmType;
 import io.jarnetes.etcd.storage.mvcc.RangeOptions;
 import io.jarnetes.etcd.storage.mvcc.kv.KeyRange;
+import io.jarnetes.text.JsonQuote;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -133,13 +134,14 @@ final class HealthChecks {
     private HttpAnswer health(String reason) {
         boolean healthy = reason.isEmpty();
         (healthy ? success : failures).inc();
-        String json =
-                "{\"health\":\""
-                        + healthy
-                        + "\",\"reason\":\""
-                        + reason.replace("\\", "\\\\").replace("\"", "\\\"")
-                        + "\"}";
-        return HttpAnswer.text(healthy ? 200 : UNAVAILABLE, healthy ? json : json + "\n");
+        return HttpAnswer.text(healthy ? 200 : UNAVAILABLE, healthJson(reason));
+    }
+
+    /** The body of {@code /health}. A healthy member has an empty reason. */
+    static String healthJson(String reason) {
+        return reason.isEmpty()
+                ? "{\"health\":\"true\",\"reason\":\"\"}"
+                : "{\"health\":\"false\",\"reason\":" + JsonQuote.of(reason) + "}\n";
     }
 
     private static HttpAnswer notAllowed() {

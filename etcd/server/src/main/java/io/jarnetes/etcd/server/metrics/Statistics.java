@@ -3,8 +3,8 @@ package io.jarnetes.etcd.server.metrics;
 import io.jarnetes.etcd.raft.StateType;
 import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.text.GoDuration;
+import io.jarnetes.text.GoFloat;
 import io.jarnetes.text.JsonQuote;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -65,7 +65,8 @@ public final class Statistics {
         out.append("\",\"startTime\":\"").append(start);
         out.append("\",\"leaderInfo\":{\"leader\":\"").append(leader);
         Duration uptime = Duration.between(leaderSince, Instant.now());
-        out.append("\",\"uptime\":\"").append(GoDuration.format(uptime.truncatedTo(ChronoUnit.MICROS)));
+        out.append("\",\"uptime\":\"")
+                .append(GoDuration.format(uptime.truncatedTo(ChronoUnit.MICROS)));
         out.append("\",\"startTime\":\"").append(leaderSince);
         out.append("\"},\"recvAppendRequestCnt\":").append(received.count);
         received.write(out, "recv");
@@ -91,11 +92,6 @@ public final class Statistics {
         return out.append("}}").toString();
     }
 
-    private static String number(double value) {
-        BigDecimal plain = BigDecimal.valueOf(value).stripTrailingZeros();
-        return plain.signum() == 0 ? "0" : plain.toPlainString();
-    }
-
     /** How long messages to a follower took, in milliseconds. */
     private static final class Follower {
         private long count;
@@ -117,11 +113,12 @@ public final class Statistics {
         void write(StringBuilder out) {
             double average = count == 0 ? 0 : sum / count;
             double variance = count == 0 ? 0 : sumOfSquares / count - average * average;
-            out.append("{\"latency\":{\"current\":").append(number(current));
-            out.append(",\"average\":").append(number(average));
-            out.append(",\"standardDeviation\":").append(number(Math.sqrt(Math.max(0, variance))));
-            out.append(",\"minimum\":").append(number(least));
-            out.append(",\"maximum\":").append(number(most));
+            out.append("{\"latency\":{\"current\":").append(GoFloat.json(current));
+            out.append(",\"average\":").append(GoFloat.json(average));
+            out.append(",\"standardDeviation\":")
+                    .append(GoFloat.json(Math.sqrt(Math.max(0, variance))));
+            out.append(",\"minimum\":").append(GoFloat.json(least));
+            out.append(",\"maximum\":").append(GoFloat.json(most));
             out.append("},\"counts\":{\"fail\":0,\"success\":").append(count).append("}}");
         }
     }
@@ -157,9 +154,12 @@ public final class Statistics {
             for (int i = 0; i < size; i++) {
                 bytes += sizes[i];
             }
-            out.append(",\"").append(prefix).append("PkgRate\":").append(number(size * perSecond));
+            out.append(",\"")
+                    .append(prefix)
+                    .append("PkgRate\":")
+                    .append(GoFloat.json(size * perSecond));
             out.append(",\"").append(prefix).append("BandwidthRate\":");
-            out.append(number(bytes * perSecond));
+            out.append(GoFloat.json(bytes * perSecond));
         }
     }
 }

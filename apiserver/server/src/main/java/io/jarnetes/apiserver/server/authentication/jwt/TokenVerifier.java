@@ -99,13 +99,9 @@ final class TokenVerifier {
             String expected =
                     wanted.size() == 1
                             ? "audience " + GoQuote.of(wanted.getFirst())
-                            : "audience in " + quoted(wanted);
-            throw refused("expected " + expected + " got " + quoted(meant));
+                            : "audience in " + GoQuote.list(wanted);
+            throw refused("expected " + expected + " got " + GoQuote.list(meant));
         }
-    }
-
-    private static String quoted(List<String> texts) {
-        return "[" + String.join(" ", texts.stream().map(GoQuote::of).toList()) + "]";
     }
 
     private void checkTimes(JsonNode claims) throws AuthenticationException {

@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.cel.values;
 
 import com.google.protobuf.ByteString;
-import io.jarnetes.apiserver.server.tree.GoText;
+import io.jarnetes.text.GoFloat;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +23,7 @@ public final class Text {
 
     public static String of(Object value) {
         return switch (value) {
-            case Double number -> GoText.real(number);
+            case Double number -> GoFloat.of(number);
             case Instant time -> time(time);
             case Duration duration -> duration(duration);
             case ByteString bytes -> bytes.toStringUtf8();

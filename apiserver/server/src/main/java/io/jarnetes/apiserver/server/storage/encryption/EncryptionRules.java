@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.storage.encryption;
 
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -53,7 +54,7 @@ final class EncryptionRules {
             String name = entry.resources().get(i);
             String complaint = complaint(name);
             if (!complaint.isEmpty()) {
-                invalid(resources + "[" + i + "]", quoted(name), complaint);
+                invalid(resources + "[" + i + "]", GoQuote.of(name), complaint);
             }
         }
         if (entry.providers().isEmpty()) {
@@ -67,7 +68,7 @@ final class EncryptionRules {
     private void overlap(String path, List<String> names) {
         List<GroupResource> all = names.stream().map(GroupResource::parse).toList();
         String found =
-                "[" + String.join(",", names.stream().map(EncryptionRules::quoted).toList()) + "]";
+                "[" + String.join(",", names.stream().map(GoQuote::of).toList()) + "]";
         if (new HashSet<>(all).size() < all.size()) {
             invalid(path, found, "the same resource cannot be specified multiple times");
         }
@@ -146,7 +147,7 @@ final class EncryptionRules {
     private static String shown(Map<String, List<EncryptionFile.Key>> provider) {
         return PROVIDERS.stream()
                 .map(name ->
-                        quoted(name)
+                        GoQuote.of(name)
                                 + (provider.containsKey(name.toLowerCase(Locale.ROOT))
                                         ? ":{}"
                                         : ":null"))
@@ -201,10 +202,6 @@ final class EncryptionRules {
 
     private void invalid(String path, String value, String detail) {
         errors.add(path + ": Invalid value: " + value + ": " + detail);
-    }
-
-    private static String quoted(String text) {
-        return '"' + text + '"';
     }
 
     /** A resource and its group, as the configuration writes them: {@code deployments.apps}. */

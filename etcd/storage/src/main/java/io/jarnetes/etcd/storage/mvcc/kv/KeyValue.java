@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.storage.mvcc.kv;
 
+import io.jarnetes.text.GoQuote;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -29,17 +30,9 @@ public record KeyValue(
         return createRevision == modRevision && version == 1;
     }
 
-    /** Bytes as text, with everything beyond printable ASCII escaped. */
+    /** Bytes in quotes, for messages. */
     public static String printable(byte[] bytes) {
-        StringBuilder text = new StringBuilder(bytes.length + 2).append('"');
-        for (byte b : bytes) {
-            if (b >= 0x20 && b < 0x7f && b != '"' && b != '\\') {
-                text.append((char) b);
-            } else {
-                text.append(String.format("\\x%02x", b & 0xff));
-            }
-        }
-        return text.append('"').toString();
+        return GoQuote.of(bytes);
     }
 
     @Override

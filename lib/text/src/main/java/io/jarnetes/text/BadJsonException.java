@@ -1,12 +1,12 @@
-package io.jarnetes.etcd.server.gateway;
+package io.jarnetes.text;
 
-/** The body isn't a valid request; the message is upstream's. */
-final class BadJsonException extends Exception {
+/** A text isn't JSON, or not the JSON that is expected; the message is upstream's. */
+public final class BadJsonException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private static final String INCOMPLETE = "unexpected EOF";
 
-    BadJsonException(String message) {
+    public BadJsonException(String message) {
         super(message, null, false, false);
     }
 
@@ -15,8 +15,8 @@ final class BadJsonException extends Exception {
         return new BadJsonException(INCOMPLETE);
     }
 
-    /** Whether more text could make it a request. */
-    boolean isIncomplete() {
+    /** Whether more text could make it valid. */
+    public boolean isIncomplete() {
         return INCOMPLETE.equals(getMessage());
     }
 }

@@ -1,13 +1,14 @@
-package io.jarnetes.etcd.server.gateway;
+package io.jarnetes.text;
 
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * Finds where a JSON value ends, like Go's {@code encoding/json} does before it decodes a text.
- * Errors for invalid JSON have Go's words. The text after the value isn't checked.
+ * Errors for invalid JSON have Go's words.
  */
-final class JsonScanner {
-    static final int MAX_DEPTH = 10_000;
+public final class JsonScanner {
+    public static final int MAX_DEPTH = 10_000;
 
     private final byte[] text;
     private int at;
@@ -21,7 +22,7 @@ final class JsonScanner {
     }
 
     /** The index of the first byte at or after {@code from} that isn't white space. */
-    static int skipSpace(byte[] text, int from) {
+    public static int skipSpace(byte[] text, int from) {
         int at = from;
         while (at < text.length && isSpace(text[at])) {
             at++;
@@ -34,16 +35,32 @@ final class JsonScanner {
     }
 
     /**
-     * @param from where the value begins
-     * @return the index after its last byte
+     * The index after the value that begins at {@code from}. Like Go's {@code Decoder}, this
+     * doesn't check the text after it.
      */
-    static int end(byte[] text, int from) throws BadJsonException {
+    public static int end(byte[] text, int from) throws BadJsonException {
         JsonScanner scanner = new JsonScanner(text, from);
         scanner.value();
         while (scanner.depth > 0) {
             scanner.next();
         }
         return scanner.at;
+    }
+
+    /** Why Go's {@code Unmarshal} would refuse the text; empty if it is exactly one value. */
+    public static Optional<String> complaint(byte[] text) {
+        // Go ends the text with a space, and names it if a number or a word is cut short.
+        byte[] ended = Arrays.copyOf(text, text.length + 1);
+        ended[text.length] = ' ';
+        try {
+            int rest = skipSpace(ended, end(ended, 0));
+            return rest == ended.length
+                    ? Optional.empty()
+                    : Optional.of(invalid(ended[rest], "after top-level value"));
+        } catch (BadJsonException e) {
+            return Optional.ofNullable(
+                    e.isIncomplete() ? "unexpected end of JSON input" : e.getMessage());
+        }
     }
 
     /**
@@ -205,20 +222,10 @@ final class JsonScanner {
     }
 
     private BadJsonException unexpected(String where) {
-        return new BadJsonException("invalid character " + quoted(text[at] & 0xff) + " " + where);
+        return new BadJsonException(invalid(text[at], where));
     }
 
-    private static String quoted(int c) {
-        return switch (c) {
-            case '\'' -> "'\\''";
-            case '\\' -> "'\\\\'";
-            case '\n' -> "'\\n'";
-            case '\r' -> "'\\r'";
-            case '\t' -> "'\\t'";
-            default ->
-                    c < ' ' || (c >= 0x7f && c < 0xa1) || c == 0xad
-                            ? String.format(c < 0x80 ? "'\\x%02x'" : "'\\u%04x'", c)
-                            : "'" + (char) c + "'";
-        };
+    private static String invalid(byte found, String where) {
+        return "invalid character " + GoQuote.rune(found & 0xff) + " " + where;
     }
 }
