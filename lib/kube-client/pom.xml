@@ -21,6 +21,10 @@
       <artifactId>base</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.jarnetes</groupId>
+      <artifactId>pki</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http2</artifactId>
     </dependency>

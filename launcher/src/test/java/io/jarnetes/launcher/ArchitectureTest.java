@@ -247,8 +247,7 @@ class ArchitectureTest {
                     .resideInAnyPackage(
                             "io.jarnetes.controllermanager..",
                             "io.jarnetes.scheduler..",
-                            "io.jarnetes.node..",
-                            "io.jarnetes.pki..");
+                            "io.jarnetes.node..");
 
     @ArchTest
     static final ArchRule never7NobodyImportsTheLauncher =
@@ -260,14 +259,15 @@ class ArchitectureTest {
                     .resideInAPackage("io.jarnetes.launcher..");
 
     @ArchTest
-    static final ArchRule never7PkiImportsNothingOfOurs =
+    static final ArchRule never7PkiImportsOnlyText =
             noClasses()
                     .that()
                     .resideInAPackage("io.jarnetes.pki..")
                     .should()
                     .dependOnClassesThat(
                             resideInAPackage("io.jarnetes..")
-                                    .and(resideOutsideOfPackage("io.jarnetes.pki..")));
+                                    .and(resideOutsideOfPackage("io.jarnetes.pki.."))
+                                    .and(resideOutsideOfPackage("io.jarnetes.text..")));
 
     @ArchTest
     static final ArchRule never7PkiHasFewUsers =
@@ -278,6 +278,7 @@ class ArchitectureTest {
                             "io.jarnetes.launcher..",
                             "io.jarnetes.etcd.server..",
                             "io.jarnetes.apiserver.server..",
+                            "io.jarnetes.kubeclient.component..",
                             "io.jarnetes.controllermanager..")
                     .should()
                     .dependOnClassesThat()

@@ -1,5 +1,7 @@
 package io.jarnetes.pki;
 
+import io.jarnetes.text.pem.Pem;
+import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -9,15 +11,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.PublicKey;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPrivateKey;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
+import java.util.function.BiFunction;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
@@ -26,20 +25,11 @@ import org.jspecify.annotations.Nullable;
 /** Certificates and keys as PEM files (RFC 7468); keys in PKCS #8, mode 0600. */
 final class PemFiles {
 
-    private static final Base64.Encoder LINES =
-            Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII));
-
     private PemFiles() {}
-
-    /** As {@code Pem} in {@code base} writes it, which this module must not import. */
-    static String pem(String label, byte[] der) {
-        return "-----BEGIN %s-----\n%s\n-----END %s-----\n"
-                .formatted(label, LINES.encodeToString(der), label);
-    }
 
     static String pem(X509Certificate certificate) {
         try {
-            return pem("CERTIFICATE", certificate.getEncoded());
+            return Pem.text("CERTIFICATE", certificate.getEncoded());
         } catch (GeneralSecurityException e) {
             throw new PkiException("a certificate can't be written", e);
         }
@@ -48,7 +38,7 @@ final class PemFiles {
     /** The private key; if it is an EC key, with its public half, as openssl and Go write it. */
     static String pem(KeyPair keys) {
         byte[] der = keys.getPrivate().getEncoded();
-        return pem(
+        return Pem.text(
                 "PRIVATE KEY",
                 keys.getPrivate() instanceof ECPrivateKey key
                         ? withPoint(der, key, keys.getPublic())
@@ -68,7 +58,7 @@ final class PemFiles {
                         .getPrivateKeyAlgorithm()
                         .getParameters();
         try {
-            return pem("EC PRIVATE KEY", sec1(key, keys.getPublic(), curve).getEncoded());
+            return Pem.text("EC PRIVATE KEY", sec1(key, keys.getPublic(), curve).getEncoded());
         } catch (IOException e) {
             throw new PkiException("a key can't be written", e);
         }
@@ -98,47 +88,30 @@ final class PemFiles {
     }
 
     static X509Certificate certificate(Path file) {
-        try {
-            byte[] der = der(file, "CERTIFICATE");
-            return (X509Certificate)
-                    CertificateFactory.getInstance("X.509")
-                            .generateCertificate(new java.io.ByteArrayInputStream(der));
-        } catch (GeneralSecurityException e) {
-            throw new PkiException(file + " holds a certificate that can't be parsed", e);
-        }
+        return read(file, Pem::certificates).getFirst();
     }
 
-    /** The key from a file that this module wrote, with its public half from the certificate. */
+    /** The key of a file, with its public half from the certificate. */
     static KeyPair keys(Path file, PublicKey publicKey) {
-        byte[] der = der(file, "PRIVATE KEY");
-        try {
-            PrivateKey key =
-                    KeyFactory.getInstance(publicKey.getAlgorithm())
-                            .generatePrivate(new PKCS8EncodedKeySpec(der));
-            return new KeyPair(publicKey, key);
-        } catch (GeneralSecurityException e) {
+        PrivateKey key = read(file, Pem::privateKey);
+        if (!key.getAlgorithm().equals(publicKey.getAlgorithm())) {
             throw new PkiException(
                     file
                             + " holds a key that doesn't match its certificate; delete both files,"
-                            + " and `jarnetes pki init` creates new ones",
-                    e);
+                            + " and `jarnetes pki init` creates new ones");
         }
+        return new KeyPair(publicKey, key);
     }
 
-    private static byte[] der(Path file, String label) {
-        String text;
+    private static <T> T read(Path file, BiFunction<String, String, T> parser) {
         try {
-            text = Files.readString(file, StandardCharsets.US_ASCII);
+            return parser.apply(
+                    new String(Files.readAllBytes(file), StandardCharsets.UTF_8), file.toString());
         } catch (IOException e) {
             throw new PkiException(file + " can't be read: " + reason(e), e);
+        } catch (TlsException e) {
+            throw new PkiException(String.valueOf(e.getMessage()), e);
         }
-        String begin = "-----BEGIN " + label + "-----";
-        int from = text.indexOf(begin);
-        int to = text.indexOf("-----END " + label + "-----");
-        if (from < 0 || to < from) {
-            throw new PkiException(file + " holds no PEM block " + label);
-        }
-        return Base64.getMimeDecoder().decode(text.substring(from + begin.length(), to));
     }
 
     /** Writes a file completely or not at all. */

@@ -1,5 +1,6 @@
 package io.jarnetes.pki;
 
+import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -216,7 +217,7 @@ public final class PkiDirectory {
             X509Certificate certificate = PemFiles.certificate(certificate(profile.name()));
             KeyPair keys = PemFiles.keys(key(profile.name()), certificate.getPublicKey());
             byte[] der = CertificateAuthority.request(profile, keys);
-            PemFiles.write(request, PemFiles.pem("CERTIFICATE REQUEST", der), false);
+            PemFiles.write(request, Pem.text("CERTIFICATE REQUEST", der), false);
         }
     }
 

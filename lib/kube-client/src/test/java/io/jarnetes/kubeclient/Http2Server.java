@@ -1,8 +1,7 @@
 package io.jarnetes.kubeclient;
 
 import io.jarnetes.base.tls.Tls;
-import io.jarnetes.kubeclient.component.SelfSigned;
-import io.jarnetes.kubeclient.component.ServingKeys;
+import io.jarnetes.pki.SelfSigned;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -34,6 +33,8 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -51,7 +52,9 @@ final class Http2Server implements AutoCloseable {
     private final EventLoopGroup group =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final Channel listener;
-    private final ServingKeys.Pair keys = SelfSigned.make("test");
+    private final SelfSigned signed =
+            SelfSigned.make(
+                    List.of("localhost", "127.0.0.1"), Clock.systemUTC(), new SecureRandom());
     private final AtomicInteger connections = new AtomicInteger();
     private final CompletableFuture<Void> closedEarly = new CompletableFuture<>();
     private volatile boolean largeWritten;
@@ -59,7 +62,7 @@ final class Http2Server implements AutoCloseable {
     Http2Server(int maxStreams) throws InterruptedException {
         SslContext tls =
                 Tls.server(
-                        new Tls.Identity(List.of(keys.chain()), keys.key()),
+                        new Tls.Identity(signed.chain(), signed.keys().getPrivate()),
                         List.of(),
                         ClientAuth.NONE,
                         "h2");
@@ -118,7 +121,7 @@ final class Http2Server implements AutoCloseable {
     }
 
     SslContext clientTls() {
-        return Tls.client(null, List.of(keys.chain()), "h2", "http/1.1");
+        return Tls.client(null, signed.chain(), "h2", "http/1.1");
     }
 
     /** The number of connections so far. */

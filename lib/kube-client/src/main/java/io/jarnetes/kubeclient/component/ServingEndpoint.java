@@ -58,8 +58,7 @@ public final class ServingEndpoint implements AutoCloseable {
             SSLContext context = SSLContext.getInstance("TLS");
             // No trust managers, since no client is asked for a certificate. With null, the JDK
             // would parse all authorities that it knows.
-            context.init(
-                    new ServingKeys[] {ServingKeys.of(config, name)}, new TrustManager[0], null);
+            context.init(new ServingKeys[] {ServingKeys.of(config)}, new TrustManager[0], null);
             // Bound last, so that a failure leaves no port open.
             server = HttpsServer.create(new InetSocketAddress(config.address(), config.port()), 0);
             server.setHttpsConfigurator(new ChosenProtocol(context, config.protocol()));

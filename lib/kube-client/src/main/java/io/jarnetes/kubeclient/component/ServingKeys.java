@@ -2,13 +2,16 @@ package io.jarnetes.kubeclient.component;
 
 import io.jarnetes.base.tls.Followed;
 import io.jarnetes.base.tls.Tls;
+import io.jarnetes.pki.SelfSigned;
 import io.jarnetes.text.pem.TlsException;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.Principal;
 import java.security.PrivateKey;
+import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
+import java.time.Clock;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
@@ -33,11 +36,11 @@ public final class ServingKeys extends X509ExtendedKeyManager {
         this.pairs = pairs;
     }
 
-    static ServingKeys of(ServingConfig config, String name) throws GeneralSecurityException {
+    static ServingKeys of(ServingConfig config) throws GeneralSecurityException {
         Path certificate = config.certificate();
         Path key = config.key();
         if (certificate == null || key == null) {
-            return new ServingKeys(new Once(name));
+            return new ServingKeys(new Once());
         }
         try {
             return new ServingKeys(
@@ -54,18 +57,22 @@ public final class ServingKeys extends X509ExtendedKeyManager {
 
     /** Makes the certificate when it is first needed. */
     private static final class Once implements Supplier<Pair> {
-        private final String name;
         private @Nullable Pair made;
-
-        Once(String name) {
-            this.name = name;
-        }
 
         @Override
         public synchronized Pair get() {
-            Pair pair = made == null ? SelfSigned.make(name) : made;
-            made = pair;
-            return pair;
+            if (made == null) {
+                SelfSigned signed =
+                        SelfSigned.make(
+                                List.of("localhost", "127.0.0.1"),
+                                Clock.systemUTC(),
+                                new SecureRandom());
+                made =
+                        new Pair(
+                                signed.chain().toArray(X509Certificate[]::new),
+                                signed.keys().getPrivate());
+            }
+            return made;
         }
     }
 

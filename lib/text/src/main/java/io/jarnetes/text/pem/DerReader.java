@@ -71,6 +71,12 @@ public final class DerReader {
         return next();
     }
 
+    /** The next value with its tag and length, which is what a signature covers. */
+    public byte[] nextEncoded() {
+        int from = at;
+        return Arrays.copyOfRange(data, from, next().end);
+    }
+
     /** All bytes that are left. */
     public byte[] bytes() {
         return Arrays.copyOfRange(data, at, end);

@@ -2,13 +2,11 @@ package io.jarnetes.text.pem;
 
 import static java.util.stream.Collectors.joining;
 
-import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAKey;
 import java.util.Arrays;
@@ -46,7 +44,7 @@ public final class KeyMatch {
      */
     public static @Nullable String complaint(String certificates, String key) {
         List<Pem.Block> chain = Pem.blocks(certificates);
-        Pem.Block first = find(chain, block -> block.label().equals("CERTIFICATE"));
+        Pem.Block first = find(chain, Pem.Block::isCertificate);
         if (first == null) {
             return "tls: failed to find "
                     + (chain.isEmpty()
@@ -63,7 +61,7 @@ public final class KeyMatch {
         if (secret == null) {
             return keys.isEmpty()
                     ? "tls: failed to find any PEM data in key input"
-                    : keys.size() == 1 && keys.getFirst().label().equals("CERTIFICATE")
+                    : keys.size() == 1 && keys.getFirst().isCertificate()
                             ? "tls: found a certificate rather than a key in the PEM for the"
                                     + " private key"
                             : "tls: failed to find PEM block with type ending in \"PRIVATE KEY\""
@@ -71,13 +69,8 @@ public final class KeyMatch {
                                     + " types: "
                                     + labels(keys);
         }
-        PublicKey certified;
-        try {
-            certified =
-                    CertificateFactory.getInstance("X.509")
-                            .generateCertificate(new ByteArrayInputStream(first.der()))
-                            .getPublicKey();
-        } catch (GeneralSecurityException e) {
+        PublicKey certified = first.certificate().map(X509Certificate::getPublicKey).orElse(null);
+        if (certified == null) {
             return "x509: malformed certificate";
         }
         try {

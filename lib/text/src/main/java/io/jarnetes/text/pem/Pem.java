@@ -5,16 +5,17 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
+import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.PublicKey;
+import java.security.cert.CRLException;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
-import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,11 +25,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Files may also contain other blocks, text in any encoding, and a byte order mark.
  */
 public final class Pem {
-
-    private static final String BEGIN = "-----BEGIN ";
-    private static final String END = "-----END ";
-    private static final String DASHES = "-----";
-    private static final int LINE_LENGTH = 64;
 
     private Pem() {}
 
@@ -45,6 +41,26 @@ public final class Pem {
             headers = List.copyOf(headers);
         }
 
+        /** The content as a certificate, whatever the label says; empty if it isn't one. */
+        public Optional<X509Certificate> certificate() {
+            // The JDK would search other bytes for PEM, by rules of its own.
+            if (!new DerReader(der).isNext(DerReader.SEQUENCE)) {
+                return Optional.empty();
+            }
+            try {
+                return Optional.of(
+                        (X509Certificate)
+                                CertificateFactory.getInstance("X.509")
+                                        .generateCertificate(new ByteArrayInputStream(der)));
+            } catch (CertificateException e) {
+                return Optional.empty();
+            }
+        }
+
+        public boolean isCertificate() {
+            return label.equals("CERTIFICATE");
+        }
+
         boolean isPrivateKey() {
             return label.equals("PRIVATE KEY") || label.endsWith(" PRIVATE KEY");
         }
@@ -57,58 +73,16 @@ public final class Pem {
 
     /** A block as openssl writes it. */
     public static String text(String label, byte[] der) {
-        String body = Base64.getMimeEncoder(LINE_LENGTH, new byte[] {'\n'}).encodeToString(der);
-        return BEGIN + label + DASHES + "\n" + body + "\n" + END + label + DASHES + "\n";
+        return Blocks.write(label, der);
     }
 
     /**
-     * All blocks of a text, in order. As in Go, text between them is skipped, and so are incomplete
-     * blocks and those that aren't valid base64.
+     * The blocks that Go finds in a text, in order; other text and damaged blocks are skipped.
+     * Unlike the methods that read keys and certificates, this repairs nothing: what we admit to
+     * the API, upstream's programs must read the same way.
      */
     public static List<Block> blocks(String text) {
-        List<Block> blocks = new ArrayList<>();
-        int from = 0;
-        for (int end = text.indexOf(END); end >= 0; end = text.indexOf(END, from)) {
-            // Takes the last BEGIN before this END: an earlier one has lost its own END.
-            int begin = text.lastIndexOf(BEGIN, end);
-            if (begin >= from) {
-                Block block = block(text, begin + BEGIN.length(), end);
-                if (block != null) {
-                    blocks.add(block);
-                }
-            }
-            from = end + END.length();
-        }
-        return blocks;
-    }
-
-    private static @Nullable Block block(String text, int from, int end) {
-        int dashes = text.indexOf(DASHES, from);
-        if (dashes < 0 || dashes >= end) {
-            return null;
-        }
-        String label = text.substring(from, dashes);
-        if (!text.startsWith(label + DASHES, end + END.length())) {
-            return null;
-        }
-        List<String> headers = new ArrayList<>();
-        StringBuilder base64 = new StringBuilder(end - dashes);
-        text.substring(dashes + DASHES.length(), end)
-                .lines()
-                .forEach(line -> {
-                    if (line.indexOf(':') >= 0) {
-                        headers.add(line);
-                    } else {
-                        line.chars()
-                                .filter(c -> !Character.isWhitespace(c))
-                                .forEach(c -> base64.append((char) c));
-                    }
-                });
-        try {
-            return new Block(label, headers, Base64.getDecoder().decode(base64.toString()));
-        } catch (IllegalArgumentException e) {
-            return null;
-        }
+        return Blocks.read(text);
     }
 
     /**
@@ -123,9 +97,15 @@ public final class Pem {
     /** The certificates of a text; {@code source} names it in errors. */
     public static List<X509Certificate> certificates(String text, String source) {
         List<X509Certificate> certificates = new ArrayList<>();
-        for (Block block : blocks(text)) {
-            if (block.label.equals("CERTIFICATE")) {
-                certificates.add(certificate(block, source));
+        for (Block block : Blocks.readRepaired(text)) {
+            if (block.isCertificate()) {
+                certificates.add(
+                        block.certificate()
+                                .orElseThrow(() ->
+                                        new TlsException(
+                                                "a certificate in "
+                                                        + source
+                                                        + " can't be parsed")));
             }
         }
         if (certificates.isEmpty()) {
@@ -135,14 +115,24 @@ public final class Pem {
         return certificates;
     }
 
-    private static X509Certificate certificate(Block block, String source) {
-        try {
-            return (X509Certificate)
-                    CertificateFactory.getInstance("X.509")
-                            .generateCertificate(new ByteArrayInputStream(block.der));
-        } catch (GeneralSecurityException e) {
-            throw new TlsException("a certificate in " + source + " can't be parsed", e);
-        }
+    /** The certificates of a text that Java can parse. A system's list often has others, too. */
+    public static List<X509Certificate> usableCertificates(String text) {
+        return Blocks.readRepaired(text).stream()
+                .filter(Block::isCertificate)
+                .flatMap(block -> block.certificate().stream())
+                .toList();
+    }
+
+    /** The first revocation list in the content of a file, which is PEM or DER. */
+    public static X509CRL revocations(byte[] content) throws CRLException, CertificateException {
+        byte[] der =
+                Blocks.readRepaired(new String(content, StandardCharsets.UTF_8)).stream()
+                        .filter(block -> block.label.equals("X509 CRL"))
+                        .map(Block::der)
+                        .findFirst()
+                        .orElse(content);
+        return (X509CRL)
+                CertificateFactory.getInstance("X.509").generateCRL(new ByteArrayInputStream(der));
     }
 
     /**
@@ -159,9 +149,19 @@ public final class Pem {
         return key(pkcs8Bytes(text, source), source);
     }
 
+    /** The first private key of a text with its public half; {@code source} names it in errors. */
+    public static KeyPair keyPair(String text, String source) {
+        byte[] pkcs8 = pkcs8Bytes(text, source);
+        try {
+            return new KeyPair(PublicKeys.derive(pkcs8), PrivateKeys.parse(pkcs8));
+        } catch (IllegalArgumentException e) {
+            throw unusable(source, e);
+        }
+    }
+
     /** The first private key of a text as PKCS#8, with its optional fields. */
     static byte[] pkcs8Bytes(String text, String source) {
-        for (Block block : blocks(text)) {
+        for (Block block : Blocks.readRepaired(text)) {
             if (block.isEncrypted()) {
                 throw new TlsException(
                         "the private key in "
@@ -203,8 +203,8 @@ public final class Pem {
      */
     public static List<PublicKey> publicKeys(Path file) {
         List<PublicKey> keys = new ArrayList<>();
-        for (Block block : blocks(read(file))) {
-            PublicKey key = publicKey(block, file);
+        for (Block block : Blocks.readRepaired(read(file))) {
+            PublicKey key = publicKey(block);
             if (key != null && List.of("RSA", "EC").contains(key.getAlgorithm())) {
                 keys.add(key);
             }
@@ -218,29 +218,28 @@ public final class Pem {
         return keys;
     }
 
-    private static @Nullable PublicKey publicKey(Block block, Path file) {
-        try {
-            if (block.label.equals("CERTIFICATE")) {
-                return certificate(block, file.toString()).getPublicKey();
+    /** The first public key of a text, also from a certificate or a private key. */
+    public static PublicKey publicKey(String text, String source) {
+        for (Block block : Blocks.readRepaired(text)) {
+            PublicKey key = publicKey(block);
+            if (key != null) {
+                return key;
             }
-            return block.isPrivateKey()
-                    ? PrivateKeys.publicHalf(PrivateKeys.pkcs8(block.der))
-                    : publicKey(block.der);
-        } catch (IllegalArgumentException | TlsException e) {
-            return null;
         }
+        throw new TlsException(source + " holds no RSA, EC or Ed25519 public key in PEM");
     }
 
-    private static @Nullable PublicKey publicKey(byte[] der) {
-        for (String algorithm : List.of("EC", "RSA")) {
-            try {
-                return KeyFactory.getInstance(algorithm)
-                        .generatePublic(new X509EncodedKeySpec(der));
-            } catch (GeneralSecurityException e) {
-                // Tries the next algorithm.
-            }
+    private static @Nullable PublicKey publicKey(Block block) {
+        if (block.isCertificate()) {
+            return block.certificate().map(X509Certificate::getPublicKey).orElse(null);
         }
-        return null;
+        try {
+            return block.isPrivateKey()
+                    ? PublicKeys.derive(PrivateKeys.pkcs8(block.der))
+                    : PublicKeys.parse(block.der);
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
     }
 
     /**

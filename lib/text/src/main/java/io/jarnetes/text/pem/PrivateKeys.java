@@ -1,18 +1,10 @@
 package io.jarnetes.text.pem;
 
 import java.io.ByteArrayOutputStream;
-import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
-import java.security.PublicKey;
-import java.security.interfaces.ECPrivateKey;
-import java.security.interfaces.RSAPrivateCrtKey;
-import java.security.spec.ECPoint;
-import java.security.spec.ECPublicKeySpec;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.security.spec.RSAPublicKeySpec;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
 
@@ -32,8 +24,6 @@ final class PrivateKeys {
 
     private static final byte[] VERSION_0 = {DerReader.INTEGER, 1, 0};
     private static final int CURVE_OF_SEC1 = 0xa0;
-    private static final int POINT_OF_SEC1 = 0xa1;
-    private static final int UNCOMPRESSED = 4;
 
     /** The JDK's names of algorithms, by the content of their object identifiers. */
     private static final Map<String, String> ALGORITHMS =
@@ -75,11 +65,7 @@ final class PrivateKeys {
     static PrivateKey parse(byte[] pkcs8) {
         DerReader key = new DerReader(pkcs8).next(DerReader.SEQUENCE);
         key.next(DerReader.INTEGER);
-        String identifier = HEX.formatHex(key.next(DerReader.SEQUENCE).next().bytes());
-        String algorithm = ALGORITHMS.get(identifier);
-        if (algorithm == null) {
-            throw new IllegalArgumentException("it is neither an RSA, an EC nor an Ed25519 key");
-        }
+        String algorithm = algorithm(key);
         try {
             return KeyFactory.getInstance(algorithm)
                     .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
@@ -88,52 +74,14 @@ final class PrivateKeys {
         }
     }
 
-    /**
-     * The public half of an RSA or EC key.
-     *
-     * @throws IllegalArgumentException for other keys
-     */
-    static PublicKey publicHalf(byte[] pkcs8) {
-        PrivateKey key = parse(pkcs8);
-        try {
-            return switch (key) {
-                case RSAPrivateCrtKey rsa ->
-                        KeyFactory.getInstance("RSA")
-                                .generatePublic(
-                                        new RSAPublicKeySpec(
-                                                rsa.getModulus(), rsa.getPublicExponent()));
-                case ECPrivateKey ec ->
-                        KeyFactory.getInstance("EC")
-                                .generatePublic(
-                                        new ECPublicKeySpec(point(ec, pkcs8), ec.getParams()));
-                default -> throw new IllegalArgumentException("it is neither an RSA nor an EC key");
-            };
-        } catch (GeneralSecurityException e) {
-            throw new IllegalArgumentException("its public key can't be derived", e);
+    /** Reads the AlgorithmIdentifier that comes next in a private or public key. */
+    static String algorithm(DerReader key) {
+        String algorithm =
+                ALGORITHMS.get(HEX.formatHex(key.next(DerReader.SEQUENCE).next().bytes()));
+        if (algorithm == null) {
+            throw new IllegalArgumentException("it is neither an RSA, an EC nor an Ed25519 key");
         }
-    }
-
-    /** Most keys include their point (RFC 5915); for the others it is computed. */
-    private static ECPoint point(ECPrivateKey key, byte[] pkcs8) {
-        DerReader outer = new DerReader(pkcs8).next(DerReader.SEQUENCE);
-        outer.next(DerReader.INTEGER);
-        outer.next(DerReader.SEQUENCE);
-        DerReader sec1 = outer.next(DerReader.OCTET_STRING).next(DerReader.SEQUENCE);
-        while (sec1.hasNext()) {
-            if (!sec1.isNext(POINT_OF_SEC1)) {
-                sec1.next();
-                continue;
-            }
-            // The first byte of a BIT STRING counts its unused bits.
-            byte[] bits = sec1.next().next(DerReader.BIT_STRING).bytes();
-            if (bits.length > 2 && bits[1] == UNCOMPRESSED) {
-                int middle = 2 + (bits.length - 2) / 2;
-                return new ECPoint(
-                        new BigInteger(1, Arrays.copyOfRange(bits, 2, middle)),
-                        new BigInteger(1, Arrays.copyOfRange(bits, middle, bits.length)));
-            }
-        }
-        return CurvePoints.multiply(key.getParams(), key.getS());
+        return algorithm;
     }
 
     private static byte[] wrap(byte[] algorithm, byte[] key) {

@@ -4,11 +4,9 @@ import io.jarnetes.base.tls.SocketTls;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.text.pem.Pem;
 import io.jarnetes.text.pem.TlsException;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -75,26 +73,10 @@ public record Security(
 
     /** Reads a system's list of authorities, without the certificates that Java can't parse. */
     private static List<X509Certificate> readable(Path file) {
-        List<X509Certificate> certificates = new ArrayList<>();
-        String text;
         try {
-            text = Files.readString(file);
-        } catch (IOException e) {
-            return certificates;
+            return Pem.usableCertificates(Pem.read(file));
+        } catch (TlsException e) {
+            return List.of();
         }
-        String begin = "-----BEGIN CERTIFICATE-----";
-        for (int at = text.indexOf(begin); at >= 0; ) {
-            int next = text.indexOf(begin, at + begin.length());
-            try {
-                certificates.addAll(
-                        Pem.certificates(
-                                next < 0 ? text.substring(at) : text.substring(at, next),
-                                file.toString()));
-            } catch (TlsException e) {
-                // Skip it; the others can still be used.
-            }
-            at = next;
-        }
-        return certificates;
     }
 }

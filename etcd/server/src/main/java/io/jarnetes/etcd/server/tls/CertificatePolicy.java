@@ -3,15 +3,14 @@ package io.jarnetes.etcd.server.tls;
 import io.jarnetes.base.tls.Subjects;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.etcd.server.config.EtcdConfig.Admission;
+import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
-import java.io.InputStream;
 import java.math.BigInteger;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CRLException;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509CRLEntry;
 import java.security.cert.X509Certificate;
@@ -79,16 +78,14 @@ public final class CertificatePolicy extends X509ExtendedTrustManager {
     /** The serial numbers in a revocation list. */
     public static Set<BigInteger> revoked(Path list)
             throws IOException, CRLException, CertificateException {
-        try (InputStream in = Files.newInputStream(list)) {
-            X509CRL crl = (X509CRL) CertificateFactory.getInstance("X.509").generateCRL(in);
-            Set<BigInteger> serials = new HashSet<>();
-            if (crl.getRevokedCertificates() != null) {
-                for (X509CRLEntry entry : crl.getRevokedCertificates()) {
-                    serials.add(entry.getSerialNumber());
-                }
+        X509CRL crl = Pem.revocations(Files.readAllBytes(list));
+        Set<BigInteger> serials = new HashSet<>();
+        if (crl.getRevokedCertificates() != null) {
+            for (X509CRLEntry entry : crl.getRevokedCertificates()) {
+                serials.add(entry.getSerialNumber());
             }
-            return serials;
         }
+        return serials;
     }
 
     private static Set<BigInteger> revoked(Path list, X509Certificate leaf)

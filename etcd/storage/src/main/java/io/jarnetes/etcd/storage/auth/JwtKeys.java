@@ -1,5 +1,7 @@
 package io.jarnetes.etcd.storage.auth;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSSigner;
@@ -10,6 +12,9 @@ import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jose.crypto.MACVerifier;
 import com.nimbusds.jose.crypto.RSASSASigner;
 import com.nimbusds.jose.crypto.RSASSAVerifier;
+import io.jarnetes.text.pem.Pem;
+import io.jarnetes.text.pem.TlsException;
+import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.interfaces.ECPrivateKey;
@@ -42,6 +47,8 @@ record JwtKeys(JWSAlgorithm algorithm, @Nullable JWSSigner signer, JWSVerifier v
                         algorithm, new MACSigner(privateFile), new MACVerifier(privateFile));
             }
             return asymmetric(algorithm, privateFile, publicFile);
+        } catch (TlsException e) {
+            throw new IllegalArgumentException("--auth-token: " + e.getMessage(), e);
         } catch (JOSEException | ClassCastException e) {
             throw new IllegalArgumentException(
                     "--auth-token: the keys can't be used with sign-method " + method, e);
@@ -64,25 +71,24 @@ record JwtKeys(JWSAlgorithm algorithm, @Nullable JWSSigner signer, JWSVerifier v
     private static JwtKeys asymmetric(
             JWSAlgorithm algorithm, byte @Nullable [] privateFile, byte @Nullable [] publicFile)
             throws JOSEException {
-        PemKeys.Pair own = privateFile == null ? null : PemKeys.privateKey(privateFile);
-        PublicKey given = publicFile == null ? null : PemKeys.publicKey(publicFile);
+        KeyPair own =
+                privateFile == null
+                        ? null
+                        : Pem.keyPair(new String(privateFile, UTF_8), "the priv-key file");
+        PublicKey given =
+                publicFile == null
+                        ? null
+                        : Pem.publicKey(new String(publicFile, UTF_8), "the pub-key file");
         if (own == null) {
             if (given == null) {
                 throw new AuthException(AuthException.Code.MISSING_KEY);
             }
             return new JwtKeys(algorithm, null, verifier(given));
         }
-        PublicKey derived = own.publicKey();
-        if (given != null && derived != null && !given.equals(derived)) {
+        if (given != null && !given.equals(own.getPublic())) {
             throw new AuthException(AuthException.Code.KEY_MISMATCH);
         }
-        PublicKey verifying = given != null ? given : derived;
-        if (verifying == null) {
-            throw new IllegalArgumentException(
-                    "--auth-token: the priv-key file doesn't contain the public key; name a file"
-                            + " that does with pub-key");
-        }
-        return new JwtKeys(algorithm, signer(own.privateKey()), verifier(verifying));
+        return new JwtKeys(algorithm, signer(own.getPrivate()), verifier(own.getPublic()));
     }
 
     private static JWSSigner signer(PrivateKey key) throws JOSEException {
