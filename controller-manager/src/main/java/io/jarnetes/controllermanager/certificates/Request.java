@@ -2,11 +2,9 @@ package io.jarnetes.controllermanager.certificates;
 
 import io.jarnetes.base.tls.Subjects;
 import io.jarnetes.kubemodel.objects.access.CertificateSigningRequest;
-import io.jarnetes.text.pem.Pem;
+import io.jarnetes.pki.SigningRequests;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,23 +41,10 @@ record Request(CertificateSigningRequest object, PKCS10CertificationRequest pkcs
     private static final List<String> NODES = List.of("system:nodes");
 
     /**
-     * @throws IOException if spec.request isn't PKCS#10 in PEM
+     * @throws IOException if spec.request isn't PKCS#10 in PEM, or has a wrong signature
      */
     static Request of(CertificateSigningRequest object) throws IOException {
-        try {
-            String pem =
-                    new String(
-                            Base64.getDecoder().decode(object.request()),
-                            StandardCharsets.US_ASCII);
-            for (Pem.Block block : Pem.blocks(pem)) {
-                if (block.label().endsWith("CERTIFICATE REQUEST")) {
-                    return new Request(object, new PKCS10CertificationRequest(block.der()));
-                }
-            }
-        } catch (IllegalArgumentException e) {
-            throw new IOException("spec.request is not base64", e);
-        }
-        throw new IOException("PEM block type must be CERTIFICATE REQUEST");
+        return new Request(object, SigningRequests.read(object.request()));
     }
 
     String signer() {

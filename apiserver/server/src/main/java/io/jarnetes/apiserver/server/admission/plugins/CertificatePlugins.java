@@ -8,13 +8,10 @@ import io.jarnetes.apiserver.server.authorization.Attributes;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
 import io.jarnetes.base.tls.Subjects;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.pki.SigningRequests;
 import io.jarnetes.text.GoQuote;
-import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
-import org.bouncycastle.pkcs.PKCS10CertificationRequest;
 
 /**
  * Checks who may approve and sign CertificateSigningRequests of a signer, and refuses requests for
@@ -111,21 +108,10 @@ final class CertificatePlugins {
 
         private static List<String> organizations(AdmissionAttributes attributes, String request) {
             try {
-                String pem =
-                        new String(
-                                Base64.getMimeDecoder().decode(request), StandardCharsets.US_ASCII);
-                List<Pem.Block> blocks = Pem.blocks(pem);
-                if (blocks.isEmpty()) {
-                    throw Refusals.forbidden(
-                            attributes, "PEM block type must be CERTIFICATE REQUEST");
-                }
                 return Subjects.organizations(
-                        new PKCS10CertificationRequest(blocks.getFirst().der())
-                                .getSubject()
-                                .getEncoded());
+                        SigningRequests.read(request).getSubject().getEncoded());
             } catch (IOException | IllegalArgumentException e) {
-                throw Refusals.forbidden(
-                        attributes, "unable to parse csr: " + String.valueOf(e.getMessage()));
+                throw Refusals.forbidden(attributes, "failed to parse CSR: " + e.getMessage());
             }
         }
     }
@@ -144,6 +130,9 @@ final class CertificatePlugins {
         }
         throw Refusals.forbidden(
                 attributes,
-                "user not permitted to " + verb + " requests with signerName " + GoQuote.of(signer));
+                "user not permitted to "
+                        + verb
+                        + " requests with signerName "
+                        + GoQuote.of(signer));
     }
 }

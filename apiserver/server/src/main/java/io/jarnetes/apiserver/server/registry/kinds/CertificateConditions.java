@@ -5,6 +5,8 @@ import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.generic.StatusStore;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
+import io.jarnetes.text.pem.Pem;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -12,8 +14,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -28,7 +28,6 @@ final class CertificateConditions {
     private static final List<String> FINAL = List.of("Approved", "Denied", "Failed");
     private static final List<String> STATUSES = List.of("False", "True", "Unknown");
     private static final String PATH = "status.conditions";
-    private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([^-]*)-----");
 
     private CertificateConditions() {}
 
@@ -163,19 +162,29 @@ final class CertificateConditions {
     }
 
     private static void certificate(String base64, FieldErrors errors) {
-        String pem = new String(Base64.getDecoder().decode(base64), StandardCharsets.ISO_8859_1);
-        Matcher blocks = BLOCK.matcher(pem);
-        String complaint = "must contain at least one CERTIFICATE PEM block";
-        while (blocks.find()) {
-            if (!blocks.group(1).equals("CERTIFICATE")) {
-                complaint =
-                        "only CERTIFICATE PEM blocks are allowed, found \"" + blocks.group(1) + '"';
-                break;
-            }
-            complaint = "";
-        }
+        String pem = new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
+        String complaint = complaint(Pem.blocks(pem));
         if (!pem.isEmpty() && !complaint.isEmpty()) {
             errors.invalid("status.certificate", "<certificate data>", complaint);
         }
+    }
+
+    private static String complaint(List<Pem.Block> blocks) {
+        for (Pem.Block block : blocks) {
+            if (!block.isCertificate()) {
+                return "only CERTIFICATE PEM blocks are allowed, found "
+                        + GoQuote.of(block.label());
+            }
+            if (!block.headers().isEmpty()) {
+                return "no PEM block headers are permitted";
+            }
+            if (block.der().length == 0) {
+                return "found CERTIFICATE PEM block containing 0 certificates";
+            }
+            if (block.certificate().isEmpty()) {
+                return "x509: malformed certificate";
+            }
+        }
+        return blocks.isEmpty() ? "must contain at least one CERTIFICATE PEM block" : "";
     }
 }

@@ -6,8 +6,8 @@ import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import io.jarnetes.pki.SigningRequests;
+import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -77,11 +77,13 @@ final class CertificateStrategy implements Strategy {
     @Override
     public void validate(ObjectNode request, FieldErrors errors) {
         JsonNode spec = request.path("spec");
-        if (!isRequest(spec.path("request").asString(""))) {
+        try {
+            SigningRequests.read(spec.path("request").asString(""));
+        } catch (IOException e) {
             errors.invalid(
                     "spec.request",
                     spec.hasNonNull("request") ? spec.path("request") : null,
-                    "PEM block type must be CERTIFICATE REQUEST");
+                    String.valueOf(e.getMessage()));
         }
         usages(spec.path("usages"), errors);
         String signer = spec.path("signerName").asString("");
@@ -105,15 +107,6 @@ final class CertificateStrategy implements Strategy {
                     "spec.expirationSeconds",
                     seconds,
                     "may not specify a duration less than 600 seconds (10 minutes)");
-        }
-    }
-
-    private static boolean isRequest(String base64) {
-        try {
-            String pem = new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
-            return pem.contains("-----BEGIN CERTIFICATE REQUEST-----");
-        } catch (IllegalArgumentException e) {
-            return false;
         }
     }
 

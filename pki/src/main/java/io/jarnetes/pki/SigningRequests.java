@@ -1,0 +1,102 @@
+package io.jarnetes.pki;
+
+import io.jarnetes.text.pem.DerReader;
+import io.jarnetes.text.pem.Pem;
+import io.jarnetes.text.pem.PublicKeys;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.AlgorithmParameters;
+import java.security.GeneralSecurityException;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.spec.PSSParameterSpec;
+import java.util.Base64;
+import java.util.List;
+import java.util.Set;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.pkcs.PKCS10CertificationRequest;
+
+/**
+ * Reads {@code spec.request} of a CertificateSigningRequest. Validation, admission and the signer
+ * all use this class, so the request that is signed is the one that was admitted.
+ */
+public final class SigningRequests {
+    private static final String RSA_MD5 = "1.2.840.113549.1.1.4";
+    private static final String RSA_PSS = "1.2.840.113549.1.1.10";
+
+    /** The signatures that Go verifies. */
+    private static final Set<String> ALGORITHMS =
+            Set.of(
+                    RSA_PSS,
+                    "1.2.840.113549.1.1.5", // RSA with SHA-1, SHA-256, SHA-384 and SHA-512
+                    "1.2.840.113549.1.1.11",
+                    "1.2.840.113549.1.1.12",
+                    "1.2.840.113549.1.1.13",
+                    "1.2.840.10045.4.1", // ECDSA with the same four
+                    "1.2.840.10045.4.3.2",
+                    "1.2.840.10045.4.3.3",
+                    "1.2.840.10045.4.3.4",
+                    "1.3.101.112"); // Ed25519
+
+    private SigningRequests() {}
+
+    /**
+     * The request (PKCS #10) in the first PEM block. Further blocks are ignored, as upstream does.
+     *
+     * @param base64 the field as it is in JSON
+     * @throws IOException if that block isn't a request, or isn't signed with the request's key
+     */
+    public static PKCS10CertificationRequest read(String base64) throws IOException {
+        try {
+            List<Pem.Block> blocks =
+                    Pem.blocks(
+                            new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8));
+            if (blocks.isEmpty() || !blocks.getFirst().label().equals("CERTIFICATE REQUEST")) {
+                throw new IOException("PEM block type must be CERTIFICATE REQUEST");
+            }
+            byte[] der = blocks.getFirst().der();
+            byte[] signed = new DerReader(der).next(DerReader.SEQUENCE).nextEncoded();
+            PKCS10CertificationRequest request = new PKCS10CertificationRequest(der);
+            verify(request, signed);
+            return request;
+        } catch (RuntimeException e) {
+            // BouncyCastle reports malformed input with many kinds of unchecked exceptions.
+            throw new IOException("x509: malformed certificate request", e);
+        }
+    }
+
+    private static void verify(PKCS10CertificationRequest request, byte[] signed)
+            throws IOException {
+        AlgorithmIdentifier algorithm = request.getSignatureAlgorithm();
+        String id = algorithm.getAlgorithm().getId();
+        if (!ALGORITHMS.contains(id)) {
+            String why =
+                    id.equals(RSA_MD5) ? "insecure algorithm MD5-RSA" : "algorithm unimplemented";
+            throw new IOException("x509: cannot verify signature: " + why);
+        }
+        PublicKey key = PublicKeys.parse(request.getSubjectPublicKeyInfo().getEncoded());
+        try {
+            Signature signature = Signature.getInstance(id);
+            if (id.equals(RSA_PSS)) {
+                AlgorithmParameters parameters = AlgorithmParameters.getInstance(id);
+                parameters.init(algorithm.getParameters().toASN1Primitive().getEncoded());
+                signature.setParameter(parameters.getParameterSpec(PSSParameterSpec.class));
+            }
+            signature.initVerify(key);
+            signature.update(signed);
+            if (!signature.verify(request.getSignature())) {
+                throw new IOException(wrongSignature(key));
+            }
+        } catch (GeneralSecurityException e) {
+            throw new IOException(wrongSignature(key), e);
+        }
+    }
+
+    private static String wrongSignature(PublicKey key) {
+        return switch (key.getAlgorithm()) {
+            case "RSA" -> "crypto/rsa: verification error";
+            case "EC" -> "x509: ECDSA verification failure";
+            default -> "x509: Ed25519 verification failure";
+        };
+    }
+}
