@@ -38,6 +38,7 @@
     <module>etcd/client</module>
     <module>etcd/server</module>
     <module>etcd/ctl</module>
+    <module>etcd/extras</module>
     <module>pki</module>
     <module>lib/kube-model</module>
     <module>apiserver/schema</module>
@@ -213,7 +214,24 @@
       </dependency>
       <dependency>
         <groupId>io.jarnetes</groupId>
+        <artifactId>etcd-server</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
         <artifactId>etcd-ctl</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
+        <artifactId>etcd-ctl</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
+        <artifactId>etcd-extras</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

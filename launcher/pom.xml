@@ -34,6 +34,10 @@
     </dependency>
     <dependency>
       <groupId>io.jarnetes</groupId>
+      <artifactId>etcd-extras</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
       <artifactId>apiserver-server</artifactId>
     </dependency>
     <dependency>

@@ -2,6 +2,7 @@ package io.jarnetes.launcher;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
+import io.jarnetes.etcd.extras.EtcdctlV2;
 import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.List;
@@ -66,6 +67,7 @@ final class EtcdctlRehearsal {
 
     private static void run(
             List<String> command, Map<String, String> env, PrintStream out, PrintStream err) {
-        new EtcdctlProgram().run(new Invocation(command, env, out, err, new CompletableFuture<>()));
+        new EtcdctlProgram(System.in, EtcdctlV2::run)
+                .run(new Invocation(command, env, out, err, new CompletableFuture<>()));
     }
 }

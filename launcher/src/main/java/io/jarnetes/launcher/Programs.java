@@ -1,6 +1,10 @@
 package io.jarnetes.launcher;
 
 import io.jarnetes.base.Program;
+import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
+import io.jarnetes.etcd.extras.EtcdExtras;
+import io.jarnetes.etcd.extras.EtcdctlV2;
+import io.jarnetes.etcd.server.program.EtcdProgram;
 import io.jarnetes.launcher.commands.EnvCommand;
 import io.jarnetes.launcher.commands.LogsCommand;
 import io.jarnetes.launcher.commands.OwnCommand;
@@ -36,14 +40,14 @@ final class Programs {
     static Map<String, Supplier<Program>> all() {
         Map<String, Supplier<Program>> programs = new LinkedHashMap<>();
         own().forEach((name, command) -> programs.put(name, command::get));
-        programs.put("etcd", io.jarnetes.etcd.server.program.EtcdProgram::new);
+        programs.put("etcd", () -> new EtcdProgram(new EtcdExtras()));
         programs.put("kube-apiserver", io.jarnetes.apiserver.server.KubeApiserver::new);
         programs.put(
                 "kube-controller-manager",
                 io.jarnetes.controllermanager.KubeControllerManager::new);
         programs.put("kube-scheduler", io.jarnetes.scheduler.KubeScheduler::new);
         programs.put("node", io.jarnetes.node.NodeProgram::new);
-        programs.put("etcdctl", io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram::new);
+        programs.put("etcdctl", () -> new EtcdctlProgram(System.in, EtcdctlV2::run));
         programs.put("etcdutl", io.jarnetes.etcd.ctl.etcdutl.EtcdutlProgram::new);
         return programs;
     }

@@ -2,6 +2,7 @@ package io.jarnetes.launcher.components;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
+import io.jarnetes.etcd.extras.EtcdExtras;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.jarnetes.etcd.server.program.EtcdProgram;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ public final class EtcdMembers implements Program, AutoCloseable {
 
     @Override
     public int run(Invocation invocation) throws Exception {
-        return new EtcdProgram(runtime()).run(invocation);
+        return new EtcdProgram(runtime(), new EtcdExtras()).run(invocation);
     }
 
     /** The first member creates it, so that the other components don't wait for Netty to load. */

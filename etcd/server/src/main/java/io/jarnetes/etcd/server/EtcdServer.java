@@ -13,6 +13,7 @@ import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.MemberOptions;
 import io.jarnetes.etcd.server.config.MemberOptions.Feature;
 import io.jarnetes.etcd.server.http.HttpApi;
+import io.jarnetes.etcd.server.http.V2Routes;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.member.MemberCore;
 import io.jarnetes.etcd.server.member.MetricSources;
@@ -36,7 +37,6 @@ import io.jarnetes.etcd.server.tasks.PeerClient;
 import io.jarnetes.etcd.server.tasks.Reconfiguration;
 import io.jarnetes.etcd.server.tasks.Versions;
 import io.jarnetes.etcd.server.tls.ServedTls;
-import io.jarnetes.etcd.server.v2http.V2Api;
 import io.jarnetes.etcd.server.v3rpc.ClientPort;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.membership.Member;
@@ -157,15 +157,20 @@ public final class EtcdServer implements AutoCloseable {
      */
     public static EtcdServer start(EtcdConfig config, EtcdRuntime runtime, Log log)
             throws IOException {
-        return start(config, runtime, new ServerTime(), log);
+        return start(config, runtime, new ServerTime(), V2Routes.Factory.NONE, log);
     }
 
     /**
-     * Starts a member with another clock for its leases.
+     * Starts a member with another clock for its leases, or with API v2.
      *
      * @param time the clock by which leases expire
      */
-    public static EtcdServer start(EtcdConfig config, EtcdRuntime runtime, ServerTime time, Log log)
+    public static EtcdServer start(
+            EtcdConfig config,
+            EtcdRuntime runtime,
+            ServerTime time,
+            V2Routes.Factory v2Routes,
+            Log log)
             throws IOException {
         MemberPorts.requireFree(config);
         // All certificates are read here, so that mistakes are reported at once, before anything of
@@ -196,7 +201,7 @@ public final class EtcdServer implements AutoCloseable {
         }
         boolean begun = false;
         try {
-            server.begin(initialized);
+            server.begin(initialized, v2Routes);
             begun = true;
         } finally {
             if (!begun) {
@@ -206,13 +211,13 @@ public final class EtcdServer implements AutoCloseable {
         return server;
     }
 
-    private void begin(boolean initialized) throws IOException {
+    private void begin(boolean initialized, V2Routes.Factory v2Routes) throws IOException {
         if (initialized && config.options().has(Feature.INITIAL_CORRUPT_CHECK)) {
             checker.initial();
         }
         ports.peers(peerServer);
         startCore();
-        HttpApi http = httpApi();
+        HttpApi http = httpApi(v2Routes);
         ports.metrics(http);
         ClientPort clients = clientPort(http);
         ports.closeLater(clients);
@@ -240,13 +245,14 @@ public final class EtcdServer implements AutoCloseable {
         tasks.start();
     }
 
-    private HttpApi httpApi() {
+    private HttpApi httpApi(V2Routes.Factory v2Routes) {
         V2Store v2 = member.stores().v2();
         if (v2 == null || config.v2() != MemberOptions.V2Api.SERVED) {
             return new HttpApi(member, null);
         }
         return new HttpApi(
-                member, new V2Api(member, v2, statistics, reconfiguration, ClientPort::commonName));
+                member,
+                v2Routes.create(member, v2, statistics, reconfiguration, ClientPort::commonName));
     }
 
     private ClientPort clientPort(HttpApi http) {

@@ -10,6 +10,7 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdClientConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig;
+import io.jarnetes.etcd.server.http.V2Routes;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import java.net.URI;
 import java.nio.file.Path;
@@ -32,7 +33,8 @@ class LeaseTimeTest {
                 EtcdConfig.of("m", dir.resolve("m"), url, TestCluster.url("http", ports.get(1)));
         ServerTime time = new ServerTime();
         try (EtcdRuntime runtime = EtcdRuntime.create(1);
-                EtcdServer server = EtcdServer.start(config, runtime, time, Log.none());
+                EtcdServer server =
+                        EtcdServer.start(config, runtime, time, V2Routes.Factory.NONE, Log.none());
                 EtcdClient client =
                         new EtcdClient(EtcdClientConfig.of(List.of(url), null), runtime.loops())) {
             server.awaitReady(TestCluster.READY_MILLIS);

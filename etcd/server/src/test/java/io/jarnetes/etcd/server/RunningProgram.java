@@ -4,6 +4,7 @@ import io.jarnetes.base.Eventually;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.TestPorts;
 import io.jarnetes.etcd.server.program.EtcdProgram;
+import io.jarnetes.etcd.server.program.Extras;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,12 +21,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Runs the program {@code etcd} on a thread, with flags, variables and files like a user would. */
-final class RunningProgram implements AutoCloseable {
+public final class RunningProgram implements AutoCloseable {
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
     private final CompletableFuture<Void> stop = new CompletableFuture<>();
     private final CompletableFuture<Integer> status = new CompletableFuture<>();
 
-    private RunningProgram(Map<String, String> env, List<String> args) {
+    private RunningProgram(Extras extras, Map<String, String> env, List<String> args) {
         Invocation invocation =
                 new Invocation(
                         args,
@@ -37,7 +38,7 @@ final class RunningProgram implements AutoCloseable {
                 .daemon()
                 .start(() -> {
                     try {
-                        status.complete(new EtcdProgram().run(invocation));
+                        status.complete(new EtcdProgram(extras).run(invocation));
                     } catch (Throwable e) {
                         status.completeExceptionally(e);
                     }
@@ -45,12 +46,16 @@ final class RunningProgram implements AutoCloseable {
     }
 
     static RunningProgram start(Map<String, String> env, List<String> args) {
-        return new RunningProgram(env, args);
+        return new RunningProgram(Extras.NONE, env, args);
+    }
+
+    public static RunningProgram start(Extras extras, List<String> args) {
+        return new RunningProgram(extras, Map.of(), args);
     }
 
     /** The URLs and the data directory of a single member, and the flags for them. */
-    record Place(URI client, URI peer, URI other, Path data) {
-        static Place free(Path dir) throws IOException {
+    public record Place(URI client, URI peer, URI other, Path data) {
+        public static Place free(Path dir) throws IOException {
             List<Integer> ports = TestPorts.take(3);
             return new Place(
                     TestCluster.url("http", ports.get(0)),
@@ -59,7 +64,7 @@ final class RunningProgram implements AutoCloseable {
                     dir.resolve("data"));
         }
 
-        List<String> flags(String... more) {
+        public List<String> flags(String... more) {
             List<String> flags =
                     new ArrayList<>(
                             List.of(
@@ -75,11 +80,11 @@ final class RunningProgram implements AutoCloseable {
         }
     }
 
-    String log() {
+    public String log() {
         return err.toString(StandardCharsets.UTF_8);
     }
 
-    RunningProgram awaitReady() {
+    public RunningProgram awaitReady() {
         Eventually.until(
                 "the member to serve clients",
                 () -> {
@@ -100,7 +105,7 @@ final class RunningProgram implements AutoCloseable {
     }
 
     /** The exit status, once it has ended by itself. */
-    int awaitEnd() {
+    public int awaitEnd() {
         Eventually.until("the program's end", status::isDone);
         return status.join();
     }

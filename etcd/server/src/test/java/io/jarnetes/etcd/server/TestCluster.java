@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server;
 
+import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.TestPorts;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.log.ZapLog;
@@ -7,6 +8,7 @@ import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdClientConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
+import io.jarnetes.etcd.server.http.V2Routes;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.netty.handler.ssl.SslContext;
 import java.io.BufferedOutputStream;
@@ -34,6 +36,7 @@ public final class TestCluster implements AutoCloseable {
     private final List<EtcdConfig> configs = new ArrayList<>();
     private final List<@Nullable EtcdServer> servers = new ArrayList<>();
     private final List<EtcdClient> clients = new ArrayList<>();
+    private V2Routes.Factory v2Routes = V2Routes.Factory.NONE;
 
     public TestCluster(Path dir, int members, String scheme, UnaryOperator<EtcdConfig> change)
             throws IOException {
@@ -72,6 +75,12 @@ public final class TestCluster implements AutoCloseable {
         return URI.create(scheme + "://127.0.0.1:" + port);
     }
 
+    /** Gives API v2 to the members that start from now on. */
+    public TestCluster with(V2Routes.Factory routes) {
+        v2Routes = routes;
+        return this;
+    }
+
     public TestCluster startAll() throws IOException, TimeoutException {
         for (int i = 0; i < configs.size(); i++) {
             begin(i);
@@ -93,7 +102,7 @@ public final class TestCluster implements AutoCloseable {
                                         java.nio.file.StandardOpenOption.APPEND)),
                         Log.Level.INFO,
                         "test");
-        servers.set(i, EtcdServer.start(configs.get(i), runtime, log));
+        servers.set(i, EtcdServer.start(configs.get(i), runtime, new ServerTime(), v2Routes, log));
     }
 
     public void start(int i) throws IOException, TimeoutException {

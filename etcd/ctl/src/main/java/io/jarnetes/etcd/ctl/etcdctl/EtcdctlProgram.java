@@ -5,18 +5,14 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.etcd.ctl.command.Runner;
-import io.jarnetes.etcd.ctl.etcdctl.session.ChildExit;
 import io.jarnetes.etcd.ctl.etcdctl.session.Compatibility;
-import io.jarnetes.etcd.ctl.etcdctl.session.Terminal;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
-import io.jarnetes.etcd.ctl.v2.Host;
-import io.jarnetes.etcd.ctl.v2.V2Commands;
 import java.io.BufferedOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.ToIntFunction;
 
 /** The program {@code etcdctl}. */
 public final class EtcdctlProgram implements Program {
@@ -26,16 +22,25 @@ public final class EtcdctlProgram implements Program {
     private static final int INTERRUPTED = 130;
 
     private final InputStream in;
+    private final ToIntFunction<Tool> v2;
 
-    public EtcdctlProgram() {
-        this(System.in);
+    /** A program without API v2. */
+    public EtcdctlProgram(InputStream in) {
+        this(
+                in,
+                tool -> {
+                    tool.err().println("ETCDCTL_API=2 needs the module etcd-extras");
+                    return 1;
+                });
     }
 
     /**
      * @param in standard input
+     * @param v2 runs a command with {@code ETCDCTL_API=2}, and returns its exit status
      */
-    public EtcdctlProgram(InputStream in) {
+    public EtcdctlProgram(InputStream in, ToIntFunction<Tool> v2) {
         this.in = in;
+        this.v2 = v2;
     }
 
     @Override
@@ -72,7 +77,7 @@ public final class EtcdctlProgram implements Program {
                             try {
                                 status.complete(
                                         "2".equals(tool.env().get("ETCDCTL_API"))
-                                                ? v2(tool)
+                                                ? v2.applyAsInt(tool)
                                                 : new Runner(
                                                                 Commands.root(tool),
                                                                 own,
@@ -99,30 +104,5 @@ public final class EtcdctlProgram implements Program {
             errGate.shut();
             worker.interrupt();
         }
-    }
-
-    private static int v2(Tool tool) {
-        return new V2Commands(
-                        new Host(
-                                tool.env(),
-                                () -> Terminal.all(tool),
-                                prompt -> Terminal.password(tool, prompt),
-                                (words, env) -> isRun(tool, words, env),
-                                () -> tool.stop().handle().thenRun(() -> tool.stop().end(0)),
-                                tool.out(),
-                                tool.err(),
-                                // From 3.6 on, etcdctl has no API v2, so the newest release of 3.5
-                                // is used.
-                                "3.5.30"))
-                .run(tool.args());
-    }
-
-    private static boolean isRun(Tool tool, List<String> words, Map<String, String> env) {
-        String problem = ChildExit.run(tool, words, env).problem();
-        if (problem.startsWith("exec: ")) {
-            tool.err().println(problem);
-            return false;
-        }
-        return true;
     }
 }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param authRevision null if the server doesn't report it (3.4)
  * @param hashes the hashes of all revisions that aren't compacted, including the current one
  */
-record Contents(
+public record Contents(
         long revision,
         long compactRevision,
         String ids,
@@ -52,7 +52,7 @@ record Contents(
     static final String BURST = "burst/";
 
     /** Reads the data from a member, as a user with all permissions. */
-    static Contents read(Hand hand) {
+    public static Contents read(Hand hand) {
         RangeResponse all =
                 hand.kv()
                         .range(

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /** An etcdctl: this project's within this process, or upstream's. */
 public interface Ctl {
@@ -42,7 +43,11 @@ public interface Ctl {
      *
      * @param version the emulated version
      */
-    record Ours(String version) implements Ctl {
+    record Ours(String version, Function<InputStream, EtcdctlProgram> program) implements Ctl {
+        public Ours(String version) {
+            this(version, EtcdctlProgram::new);
+        }
+
         @Override
         public Running start(List<String> args, Map<String, String> env, String input) {
             Map<String, String> all = new java.util.HashMap<>(env);
@@ -58,7 +63,7 @@ public interface Ctl {
                     .start(() -> {
                         try {
                             status.complete(
-                                    new EtcdctlProgram(in)
+                                    program.apply(in)
                                             .run(
                                                     new Invocation(
                                                             args,

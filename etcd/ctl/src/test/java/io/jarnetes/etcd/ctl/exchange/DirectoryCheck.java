@@ -14,13 +14,13 @@ import java.time.Duration;
 import java.util.List;
 
 /** Runs the checkers on a directory that nobody has open. */
-final class DirectoryCheck {
+public final class DirectoryCheck {
     private static final Options READ =
             Options.DEFAULTS.withLockTimeout(Duration.ZERO).withReadOnly(true);
 
     private DirectoryCheck() {}
 
-    static void run(Place place) {
+    public static void run(Place place) {
         Path file = place.data().resolve("member/snap/db");
         try (Db db = Db.open(Disk.real(), file, READ)) {
             assertThat(db.check()).isEmpty();

@@ -35,7 +35,7 @@ class EtcdctlStartTest {
 
         public static void main(String[] args) {
             int status =
-                    new EtcdctlProgram()
+                    new EtcdctlProgram(System.in)
                             .run(
                                     new Invocation(
                                             List.of(args),

@@ -121,14 +121,14 @@ public final class Hand implements AutoCloseable {
     }
 
     /** Writes a key of the API v2. */
-    void putV2(String key, String value) {
+    public void putV2(String key, String value) {
         http(
                 HttpRequest.newBuilder(URI.create(url + "/v2/keys/" + key + "?value=" + value))
                         .PUT(HttpRequest.BodyPublishers.noBody()));
     }
 
     /** The response of API v2 for a key. */
-    String getV2(String key) {
+    public String getV2(String key) {
         return http(HttpRequest.newBuilder(URI.create(url + "/v2/keys/" + key)));
     }
 
@@ -160,7 +160,7 @@ public final class Hand implements AutoCloseable {
     }
 
     /** Puts; returns the revision. */
-    long put(String key, ByteString value, long lease) {
+    public long put(String key, ByteString value, long lease) {
         return kv().put(
                         PutRequest.newBuilder()
                                 .setKey(utf8(key))
@@ -171,7 +171,7 @@ public final class Hand implements AutoCloseable {
                 .getRevision();
     }
 
-    static ByteString utf8(String text) {
+    public static ByteString utf8(String text) {
         return ByteString.copyFromUtf8(text);
     }
 

@@ -46,12 +46,12 @@ public record Place(String name, Path data, int clientPort, int peerPort, String
         return "http://127.0.0.1:" + peerPort;
     }
 
-    Path database() {
+    public Path database() {
         return data.resolve("member/snap/db");
     }
 
     /** The same member in another folder. */
-    Place in(Path folder) {
+    public Place in(Path folder) {
         return new Place(name, folder.resolve(name), clientPort, peerPort, initialCluster);
     }
 

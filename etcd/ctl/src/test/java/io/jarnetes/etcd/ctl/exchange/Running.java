@@ -2,6 +2,7 @@ package io.jarnetes.etcd.ctl.exchange;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.etcd.server.program.EtcdProgram;
+import io.jarnetes.etcd.server.program.Extras;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -45,7 +46,7 @@ public sealed interface Running {
     }
 
     /** This project's program on a thread of this process, which starts very quickly. */
-    static Running here(List<String> args, Path log) {
+    static Running here(Extras extras, List<String> args, Path log) {
         CompletableFuture<Void> stop = new CompletableFuture<>();
         CompletableFuture<Integer> status = new CompletableFuture<>();
         Thread.ofPlatform()
@@ -57,7 +58,7 @@ public sealed interface Running {
                                     true,
                                     StandardCharsets.UTF_8)) {
                         Invocation invocation = new Invocation(args, Map.of(), out, out, stop);
-                        status.complete(new EtcdProgram().run(invocation));
+                        status.complete(new EtcdProgram(extras).run(invocation));
                     } catch (Exception | Error e) {
                         status.completeExceptionally(e);
                     }

@@ -28,7 +28,7 @@ public final class Server implements AutoCloseable {
     }
 
     /** Starts one without waiting for it. */
-    static Server launch(ServerProgram serverProgram, Place place, String... more) {
+    public static Server launch(ServerProgram serverProgram, Place place, String... more) {
         List<String> words = new ArrayList<>(serverProgram.command());
         words.addAll(place.flags());
         words.addAll(List.of(more));
@@ -44,7 +44,7 @@ public final class Server implements AutoCloseable {
         }
         Running running =
                 serverProgram.here()
-                        ? Running.here(words, place.log())
+                        ? Running.here(serverProgram.extras(), words, place.log())
                         : Running.process(words, place.log());
         return new Server(serverProgram, place, running);
     }
@@ -56,7 +56,7 @@ public final class Server implements AutoCloseable {
         return server;
     }
 
-    void awaitServing() {
+    public void awaitServing() {
         try (Hand hand = hand()) {
             until("readiness", hand::serves);
         }
@@ -90,12 +90,12 @@ public final class Server implements AutoCloseable {
         return running.exitStatus().isEmpty();
     }
 
-    int exitStatus() {
+    public int exitStatus() {
         return running.exitStatus().orElseThrow();
     }
 
     /** Everything that was logged at this place since this server was started. */
-    String log() {
+    public String log() {
         try {
             String all = new String(Files.readAllBytes(place.log()), UTF_8);
             return all.substring(all.lastIndexOf("-- " + serverProgram));
@@ -110,7 +110,7 @@ public final class Server implements AutoCloseable {
     }
 
     /** Waits until it has ended by itself. */
-    void awaitEnd() {
+    public void awaitEnd() {
         await("to end");
     }
 

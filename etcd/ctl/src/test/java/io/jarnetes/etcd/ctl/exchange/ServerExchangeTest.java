@@ -25,7 +25,6 @@ class ServerExchangeTest {
     private static final int SEGMENT_MEGABYTES = 72;
     private static final String[] FEW = {"--snapshot-count=25"};
     private static final String[] NONE = {};
-    private static final String V2 = "--enable-v2";
 
     @TempDir Path folder;
 
@@ -363,42 +362,6 @@ class ServerExchangeTest {
             assertThat(server.log()).containsPattern("invalid downgrade|is not supported");
         }
         try (Server server = Server.start(newer, place)) {
-            server.end(false);
-        }
-    }
-
-    /** Members of 3.5 keep v2 keys. Members of 3.6 have no store for them and refuse to start. */
-    @ParameterizedTest
-    @CsvSource({"3.4.23,false", "3.4.23,true", "3.5.30,false", "3.5.30,true"})
-    void keysOfApiV2AreNotLost(String version, boolean snapshots) {
-        Place place = Place.cluster(folder, 1).getFirst();
-        ServerProgram theirs = ServerProgram.theirs(version);
-        String[] flags = snapshots ? new String[] {"--snapshot-count=25", V2} : new String[] {V2};
-        Workload work = new Workload(version.hashCode());
-        try (Server server = Server.start(theirs, place, flags);
-                Hand hand = server.hand()) {
-            hand.putV2("a", "kept");
-            work.data(hand, STEPS);
-            server.end(true);
-        }
-        try (Server server = Server.launch(ServerProgram.ours("3.6"), place)) {
-            server.awaitEnd();
-            assertThat(server.exitStatus()).isEqualTo(1);
-            assertThat(server.log())
-                    .contains(
-                            snapshots
-                                    ? "detected disallowed custom content in v2store"
-                                    : "detected disallowed v2 WAL");
-        }
-        try (Server server = Server.start(ServerProgram.ours("3.5"), place, flags);
-                Hand hand = server.hand()) {
-            assertThat(hand.getV2("a")).contains("kept");
-            work.data(hand, STEPS);
-            server.end(false);
-        }
-        try (Server server = Server.start(ServerProgram.theirs("3.5.30"), place, flags);
-                Hand hand = server.hand()) {
-            assertThat(hand.getV2("a")).contains("kept");
             server.end(false);
         }
     }

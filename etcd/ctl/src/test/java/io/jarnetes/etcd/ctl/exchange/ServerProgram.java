@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.ctl.exchange;
 
+import io.jarnetes.etcd.server.program.Extras;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,23 +11,28 @@ import java.util.List;
  * @param version the version of upstream's program, or the one that this project's emulates
  * @param ours whether it is this project's
  * @param here whether it runs in this process, and so can't be killed
+ * @param extras for a program that runs in this process
  */
-public record ServerProgram(String version, boolean ours, boolean here) {
+public record ServerProgram(String version, boolean ours, boolean here, Extras extras) {
     public static ServerProgram ours(String version) {
-        return new ServerProgram(version, true, true);
+        return new ServerProgram(version, true, true, Extras.NONE);
     }
 
     public static ServerProgram theirs(String version) {
-        return new ServerProgram(version, false, false);
+        return new ServerProgram(version, false, false, Extras.NONE);
+    }
+
+    public ServerProgram with(Extras added) {
+        return new ServerProgram(version, ours, here, added);
     }
 
     /** The same program, as a process if it has to be killed. */
     ServerProgram killable(boolean kill) {
-        return kill ? new ServerProgram(version, ours, false) : this;
+        return kill ? new ServerProgram(version, ours, false, Extras.NONE) : this;
     }
 
     /** This project's program, emulating the version that matches upstream's. */
-    static ServerProgram oursFor(String theirs) {
+    public static ServerProgram oursFor(String theirs) {
         return ours(isFromGo(theirs) ? theirs : "3.5");
     }
 

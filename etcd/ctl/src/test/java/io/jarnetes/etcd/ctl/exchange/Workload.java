@@ -36,7 +36,7 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /** Random client requests from a seed, of every kind that changes a data directory. */
-final class Workload {
+public final class Workload {
     private static final int KEYS = 40;
     private static final int LARGEST_VALUE_BYTES = 6000;
     private static final String ROOT = "root";
@@ -49,7 +49,7 @@ final class Workload {
     private int lastName;
     private boolean leasing = true;
 
-    Workload(long seed) {
+    public Workload(long seed) {
         random = new Random(seed);
     }
 
@@ -65,7 +65,7 @@ final class Workload {
     }
 
     /** Makes many changes to keys and leases, with a compaction in between. */
-    void data(Hand hand, int steps) {
+    public void data(Hand hand, int steps) {
         int compactAt = random.nextInt(steps / 2, steps);
         for (int i = 0; i < steps; i++) {
             step(hand);

@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * project's member. {@code -Drewrite=true} runs them with upstream's etcdctl again; {@code
  * -Dtheme=keys} runs only one file.
  */
-class EtcdctlTranscriptTest {
-    static final Path COMMANDS = Path.of("src/test/testdata/etcdctl");
+public class EtcdctlTranscriptTest {
+    public static final Path COMMANDS = Path.of("src/test/testdata/etcdctl");
     private static final boolean REWRITE = Boolean.getBoolean("rewrite");
 
     @TempDir Path folder;
@@ -63,7 +63,7 @@ class EtcdctlTranscriptTest {
     }
 
     /** Writes the output to a file, so that differences can be shown with diff. */
-    static void keep(String name, String said) throws IOException {
+    public static void keep(String name, String said) throws IOException {
         Path folder = Files.createDirectories(Path.of("target/transcripts"));
         Files.writeString(folder.resolve(name + ".txt"), said);
     }
@@ -72,7 +72,7 @@ class EtcdctlTranscriptTest {
         return version.equals("3.5") ? "3.5.30" : version;
     }
 
-    static Play play(Ctl ctl, Place place, Path folder) {
+    public static Play play(Ctl ctl, Place place, Path folder) {
         String address = "127.0.0.1:" + place.clientPort();
         return new Play(
                 ctl,

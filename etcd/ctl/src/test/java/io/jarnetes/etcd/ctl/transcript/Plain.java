@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  *
  * @param names the replacements for addresses and folders
  */
-record Plain(Map<String, String> names) {
+public record Plain(Map<String, String> names) {
 
     /** The length of a header and the two ids in it. */
     private static final Pattern PROTOBUF_HEADER =

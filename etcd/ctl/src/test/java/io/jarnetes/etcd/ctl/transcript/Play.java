@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  * background until {@code W! 3} has seen three lines and interrupts it; {@code W. 3} waits for its
  * end. {@code #} begins a comment, and {@code @3.6} a line for that version and newer ones.
  */
-final class Play {
+public final class Play {
     private static final Pattern WORD =
             Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"|'([^']*)'|(\\S+)");
     private static final Pattern ID = Pattern.compile("\\b[0-9a-f]{12,16}\\b");
@@ -41,14 +41,14 @@ final class Play {
     /**
      * @param variables values for {@code $NAME}, in addition to stored ids
      */
-    Play(Ctl ctl, Map<String, String> variables, Plain plain) {
+    public Play(Ctl ctl, Map<String, String> variables, Plain plain) {
         this.ctl = ctl;
         this.variables = new HashMap<>(variables);
         this.plain = plain;
     }
 
     /** The commands of a file, for one version. */
-    static List<String> commands(Path file, String version) {
+    public static List<String> commands(Path file, String version) {
         try {
             return Files.readAllLines(file, UTF_8).stream()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))
@@ -65,7 +65,7 @@ final class Play {
     }
 
     /** Runs all lines; returns the output, with varying values replaced. */
-    String all(List<String> lines) {
+    public String all(List<String> lines) {
         for (String line : lines) {
             transcript.append("$ ").append(line).append('\n');
             if (line.matches("[A-Z][!.] \\d+")) {

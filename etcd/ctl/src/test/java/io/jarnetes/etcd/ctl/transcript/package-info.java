@@ -1,6 +1,6 @@
 /**
  * Compares the output of this project's etcdctl with upstream's for the same commands, which are in
- * {@code src/test/testdata/etcdctl} and {@code src/test/testdata/labs}.
+ * {@code src/test/testdata/etcdctl}.
  */
 @NullMarked
 package io.jarnetes.etcd.ctl.transcript;

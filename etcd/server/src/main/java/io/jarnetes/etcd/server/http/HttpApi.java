@@ -7,7 +7,6 @@ import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.gateway.Gateway;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.tasks.MemberStatus;
-import io.jarnetes.etcd.server.v2http.V2Api;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -21,14 +20,14 @@ public final class HttpApi implements HttpSite {
     private final EtcdMember member;
     private final HealthChecks health;
     private final @Nullable AccessControl access;
-    private final @Nullable V2Api v2;
+    private final @Nullable V2Routes v2;
     private volatile @Nullable Gateway gateway;
     private volatile Function<SSLSession, String> commonName = session -> "";
 
     /**
      * @param v2 serves API version 2; null if it isn't enabled
      */
-    public HttpApi(EtcdMember member, @Nullable V2Api v2) {
+    public HttpApi(EtcdMember member, @Nullable V2Routes v2) {
         this(
                 member,
                 new HealthChecks(member),
@@ -40,7 +39,7 @@ public final class HttpApi implements HttpSite {
             EtcdMember member,
             HealthChecks health,
             @Nullable AccessControl access,
-            @Nullable V2Api v2) {
+            @Nullable V2Routes v2) {
         this.member = member;
         this.v2 = v2;
         this.health = health;
@@ -116,9 +115,7 @@ public final class HttpApi implements HttpSite {
         if (api != null && isCall(request)) {
             return api.open(request);
         }
-        return v2 != null
-                        && V2Api.serves(request.path())
-                        && CleanPath.of(request.path()).equals(request.path())
+        return v2 != null && CleanPath.of(request.path()).equals(request.path())
                 ? v2.open(request)
                 : null;
     }

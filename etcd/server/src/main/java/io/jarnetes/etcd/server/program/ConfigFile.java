@@ -5,7 +5,6 @@ import io.jarnetes.base.flags.FlagException;
 import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
 import io.jarnetes.etcd.server.config.BootException;
-import io.jarnetes.etcd.server.discovery.DiscoveryFlags;
 import io.jarnetes.etcd.server.program.ConfigKeys.Key;
 import java.io.IOException;
 import java.math.BigDecimal;

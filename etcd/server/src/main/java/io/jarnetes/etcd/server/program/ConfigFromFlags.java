@@ -1,6 +1,5 @@
 package io.jarnetes.etcd.server.program;
 
-import io.jarnetes.base.SrvRecords;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.server.config.BootException;
@@ -34,14 +33,16 @@ final class ConfigFromFlags {
     private static final int LONGEST_ELECTION_MILLIS = 50_000;
 
     private final EtcdFlags f;
+    private final Extras extras;
     private final Log log;
 
     ConfigFromFlags(EtcdFlags flags) {
-        this(flags, Log.none());
+        this(flags, Extras.NONE, Log.none());
     }
 
-    ConfigFromFlags(EtcdFlags flags, Log log) {
+    ConfigFromFlags(EtcdFlags flags, Extras extras, Log log) {
         f = flags;
+        this.extras = extras;
         this.log = log;
     }
 
@@ -168,8 +169,8 @@ final class ConfigFromFlags {
         }
         if (!domain.isEmpty() && !Files.exists(dataDir.resolve("member"))) {
             initial.putAll(
-                    new SrvDiscovery(new SrvRecords(SrvRecords.SYSTEM), log)
-                            .members(domain, f.discoverySrvName.get(), name, advertisePeer));
+                    extras.membersInDns(
+                            domain, f.discoverySrvName.get(), name, advertisePeer, log));
         } else if (text.isEmpty()) {
             initial.put(name, advertisePeer.stream().map(URI::toString).toList());
         } else {

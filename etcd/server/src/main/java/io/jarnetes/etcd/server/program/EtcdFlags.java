@@ -7,7 +7,6 @@ import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.server.config.FeatureGates;
 import io.jarnetes.etcd.server.config.UrlFlag;
-import io.jarnetes.etcd.server.discovery.DiscoveryFlags;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -12,10 +12,8 @@ import io.jarnetes.etcd.server.EtcdServer;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
-import io.jarnetes.etcd.server.discovery.DiscoveryFlags;
 import io.jarnetes.etcd.server.member.RemovedException;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
-import io.jarnetes.etcd.server.proxy.ProxyProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.Security;
@@ -33,20 +31,32 @@ public final class EtcdProgram implements Program {
     private static final int LOOP_THREADS = 2;
 
     private final @Nullable EtcdRuntime shared;
+    private final Extras extras;
+
+    /** A program without extras that starts its own threads. */
+    public EtcdProgram() {
+        this(Extras.NONE);
+    }
 
     /** A program that starts its own threads. */
-    public EtcdProgram() {
-        shared = null;
+    public EtcdProgram(Extras extras) {
+        this(null, extras);
+    }
+
+    /** A program without extras that shares its threads. */
+    public EtcdProgram(EtcdRuntime shared) {
+        this(shared, Extras.NONE);
     }
 
     /**
      * A program that shares its threads with others in the same process. Once {@link #run} has
      * returned, the member uses neither these threads nor its files.
      *
-     * @param shared threads of the process, which outlive the program
+     * @param shared threads of the process, which outlive the program; null to start its own
      */
-    public EtcdProgram(EtcdRuntime shared) {
+    public EtcdProgram(@Nullable EtcdRuntime shared, Extras extras) {
         this.shared = shared;
+        this.extras = extras;
     }
 
     @Override
@@ -56,8 +66,9 @@ public final class EtcdProgram implements Program {
 
     @Override
     public int run(Invocation invocation) throws Exception {
-        if (ProxyProgram.isCalled(invocation.args())) {
-            return new ProxyProgram().run(invocation);
+        Program proxy = extras.proxy(invocation.args());
+        if (proxy != null) {
+            return proxy.run(invocation);
         }
         EtcdFlags flags = new EtcdFlags();
         try {
@@ -121,13 +132,13 @@ public final class EtcdProgram implements Program {
                         .println("panic: unrecognized level: \"" + flags.logs.level.get() + "\"");
                 return 2;
             }
-            config = new ConfigFromFlags(flags, early).config();
+            config = new ConfigFromFlags(flags, extras, early).config();
         } catch (BootException e) {
             early.log(Log.Level.FATAL, "failed to verify flags", "error", e);
             return 1;
         }
         try (EtcdLog log = EtcdLog.open(flags.logs, invocation)) {
-            return serve(new Start(config, flags.discovery, log.log()), invocation);
+            return serve(new Start(config, flags.discovery.service(), log.log()), invocation);
         }
     }
 
@@ -173,7 +184,7 @@ public final class EtcdProgram implements Program {
      *
      * @param discovery finds the other members of a new cluster, if they aren't named
      */
-    private record Start(EtcdConfig config, DiscoveryFlags discovery, Log log) {}
+    private record Start(EtcdConfig config, @Nullable DiscoveryService discovery, Log log) {}
 
     private int serve(Start start, Invocation invocation) throws InterruptedException {
         // When containers start together, their names can be resolved only a moment later. The JDK
@@ -248,7 +259,7 @@ public final class EtcdProgram implements Program {
         }
     }
 
-    private static CompletableFuture<EtcdServer> starting(
+    private CompletableFuture<EtcdServer> starting(
             Start start, EtcdRuntime runtime, Invocation invocation) {
         CompletableFuture<EtcdServer> starting = new CompletableFuture<>();
         Thread.ofPlatform()
@@ -256,20 +267,26 @@ public final class EtcdProgram implements Program {
                 .daemon()
                 .start(() -> {
                     try {
-                        EtcdConfig config =
-                                start.discovery()
-                                        .joined(
-                                                start.config(),
-                                                runtime,
-                                                invocation.stop(),
-                                                start.log());
+                        EtcdConfig config = joined(start, runtime, invocation.stop());
                         starting.complete(
-                                EtcdServer.start(config, runtime, invocation.time(), start.log()));
+                                EtcdServer.start(
+                                        config,
+                                        runtime,
+                                        invocation.time(),
+                                        extras.v2Routes(),
+                                        start.log()));
                     } catch (IOException | RuntimeException | Error e) {
                         starting.completeExceptionally(e);
                     }
                 });
         return starting;
+    }
+
+    private EtcdConfig joined(Start start, EtcdRuntime runtime, CompletableFuture<Void> stop) {
+        DiscoveryService service = start.discovery();
+        return service == null
+                ? start.config()
+                : extras.join(service, start.config(), runtime, stop, start.log());
     }
 
     private static void notifyServiceManager(Map<String, String> env, Log log) {

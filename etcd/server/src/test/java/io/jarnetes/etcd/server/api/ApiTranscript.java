@@ -1,5 +1,7 @@
 package io.jarnetes.etcd.server.api;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
@@ -19,6 +21,7 @@ import io.grpc.stub.MetadataUtils;
 import io.jarnetes.etcd.proto.etcdserverpb.RpcProto;
 import io.jarnetes.etcd.proto.v3electionpb.V3ElectionProto;
 import io.jarnetes.etcd.proto.v3lockpb.V3LockProto;
+import io.jarnetes.etcd.server.TestCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -87,6 +90,18 @@ public final class ApiTranscript implements AutoCloseable {
     public static String version(Path file) {
         Matcher name = VERSION.matcher(file.getFileName().toString());
         return name.matches() ? name.group(1) : "3.6";
+    }
+
+    /** Checks that the first member of a cluster answers as the file says. */
+    public static void check(Path file, TestCluster cluster) throws Exception {
+        List<String> expected = Files.readAllLines(file);
+        try (ApiTranscript transcript =
+                new ApiTranscript(
+                        cluster.endpoints().getFirst(),
+                        cluster.config(0).urls().listenPeer().getFirst().toString())) {
+            assertThat(String.join("\n", transcript.replay(expected)))
+                    .isEqualTo(String.join("\n", expected));
+        }
     }
 
     /** One test for each file. */

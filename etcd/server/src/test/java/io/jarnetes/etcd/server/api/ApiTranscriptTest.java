@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.etcd.server.TestCluster;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
-import io.jarnetes.etcd.server.config.MemberOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -32,27 +30,17 @@ class ApiTranscriptTest {
 
     /** The configuration of the member for a file. */
     private static EtcdConfig as(Path file, EtcdConfig config) {
-        EtcdConfig versioned =
-                config.withCompatibility(
-                        Compatibility.named(ApiTranscript.version(file)).orElseThrow());
-        return file.getFileName().toString().startsWith("v2")
-                ? versioned.withOptions(versioned.options().withV2(MemberOptions.V2Api.SERVED))
-                : versioned;
+        return config.withCompatibility(
+                Compatibility.named(ApiTranscript.version(file)).orElseThrow());
     }
 
     private void replay(Path file) throws Exception {
         String name = file.getFileName().toString();
         Path data = dir.resolve(name);
         Files.createDirectory(data);
-        List<String> expected = Files.readAllLines(file);
         try (TestCluster cluster =
-                        new TestCluster(data, 1, "http", config -> as(file, config)).startAll();
-                ApiTranscript transcript =
-                        new ApiTranscript(
-                                cluster.endpoints().getFirst(),
-                                cluster.config(0).urls().listenPeer().getFirst().toString())) {
-            assertThat(String.join("\n", transcript.replay(expected)))
-                    .isEqualTo(String.join("\n", expected));
+                new TestCluster(data, 1, "http", config -> as(file, config)).startAll()) {
+            ApiTranscript.check(file, cluster);
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /** Calls of API version 2 for {@link ApiTranscript}. Times are left out. */
-final class V2Calls implements AutoCloseable {
+public final class V2Calls implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
     private final URI server;
@@ -23,7 +23,7 @@ final class V2Calls implements AutoCloseable {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Map<String, CompletableFuture<HttpResponse<String>>> begun = new HashMap<>();
 
-    V2Calls(URI server) {
+    public V2Calls(URI server) {
         this.server = server;
     }
 
@@ -52,7 +52,7 @@ final class V2Calls implements AutoCloseable {
                 .build();
     }
 
-    List<String> call(String method, String rest) {
+    public List<String> call(String method, String rest) {
         return shown(client.sendAsync(request(method, rest), HttpResponse.BodyHandlers.ofString()));
     }
 

@@ -23,11 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
  * only by someone who can explain the difference.
  */
 @Tag("peers")
-class ApiTranscriptPeersTest {
+public class ApiTranscriptPeersTest {
     @TempDir Path dir;
 
     @TestFactory
-    Stream<DynamicTest> transcripts() throws IOException {
+    public Stream<DynamicTest> transcripts() throws IOException {
         return ApiTranscript.tests(this::replay);
     }
 

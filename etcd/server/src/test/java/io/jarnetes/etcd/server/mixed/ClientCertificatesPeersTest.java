@@ -10,6 +10,7 @@ import io.jarnetes.etcd.server.mixed.cluster.JavaMember;
 import io.jarnetes.etcd.server.mixed.cluster.Running;
 import io.jarnetes.etcd.server.mixed.cluster.Upstream;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
+import io.jarnetes.etcd.server.program.EtcdProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -62,7 +63,7 @@ final class ClientCertificatesPeersTest {
         String peers = "http://127.0.0.1:" + ports.next();
         Running member =
                 JavaMember.start(
-                        EtcdRuntime.create(1),
+                        new EtcdProgram(EtcdRuntime.create(1)),
                         List.of(
                                 "--data-dir=" + dir.resolve("data"),
                                 "--listen-client-urls=" + url,

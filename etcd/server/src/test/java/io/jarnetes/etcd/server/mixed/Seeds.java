@@ -3,16 +3,16 @@ package io.jarnetes.etcd.server.mixed;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Seeds of random runs. */
-final class Seeds {
+public final class Seeds {
     private Seeds() {}
 
     /** A run with a seed. */
-    interface Run {
+    public interface Run {
         void with(long seed) throws Exception;
     }
 
     /** Runs with a new seed, or with that of {@code -Dseed=N}. A failure names the seed. */
-    static void run(Run run) {
+    public static void run(Run run) {
         Long given = Long.getLong("seed");
         long seed = given == null ? ThreadLocalRandom.current().nextLong() : given;
         try {

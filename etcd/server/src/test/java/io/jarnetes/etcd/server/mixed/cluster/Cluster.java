@@ -6,6 +6,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.Member;
 import io.jarnetes.etcd.proto.etcdserverpb.MemberListRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.StatusResponse;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
+import io.jarnetes.etcd.server.program.EtcdProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +89,8 @@ public final class Cluster implements AutoCloseable {
                 implementation,
                 settings.processes()
                         ? JavaMember.startProcess(flags, node.log())
-                        : JavaMember.start(runtime, flags, node.log()));
+                        : JavaMember.start(
+                                new EtcdProgram(runtime, settings.extras()), flags, node.log()));
     }
 
     private List<String> flags(Node node, String state) {

@@ -2,7 +2,6 @@ package io.jarnetes.etcd.server.mixed.cluster;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.etcd.server.EtcdMain;
-import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.jarnetes.etcd.server.program.EtcdProgram;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -27,17 +26,17 @@ public final class JavaMember implements Running {
     private final Path log;
     private volatile int status = -1;
 
-    private JavaMember(EtcdRuntime runtime, List<String> flags, Path log) {
+    private JavaMember(EtcdProgram program, List<String> flags, Path log) {
         this.log = log;
         this.thread =
                 Thread.ofPlatform()
                         .name("member-" + log.getFileName())
                         .daemon()
-                        .unstarted(() -> run(runtime, flags));
+                        .unstarted(() -> run(program, flags));
     }
 
-    public static Running start(EtcdRuntime runtime, List<String> flags, Path log) {
-        JavaMember member = new JavaMember(runtime, flags, log);
+    public static Running start(EtcdProgram program, List<String> flags, Path log) {
+        JavaMember member = new JavaMember(program, flags, log);
         member.thread.start();
         return member;
     }
@@ -64,7 +63,7 @@ public final class JavaMember implements Running {
                 "surefire.test.class.path", System.getProperty("java.class.path"));
     }
 
-    private void run(EtcdRuntime runtime, List<String> flags) {
+    private void run(EtcdProgram program, List<String> flags) {
         try (PrintStream out =
                 new PrintStream(
                         Files.newOutputStream(
@@ -72,9 +71,7 @@ public final class JavaMember implements Running {
                         true,
                         StandardCharsets.UTF_8)) {
             try {
-                status =
-                        new EtcdProgram(runtime)
-                                .run(new Invocation(flags, Map.of(), out, out, stop));
+                status = program.run(new Invocation(flags, Map.of(), out, out, stop));
             } catch (Exception | Error e) {
                 e.printStackTrace(out);
             }

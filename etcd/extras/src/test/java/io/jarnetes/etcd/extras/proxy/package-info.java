@@ -1,0 +1,4 @@
+@NullMarked
+package io.jarnetes.etcd.extras.proxy;
+
+import org.jspecify.annotations.NullMarked;

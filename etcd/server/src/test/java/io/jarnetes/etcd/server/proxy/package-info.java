@@ -1,4 +1,0 @@
-@NullMarked
-package io.jarnetes.etcd.server.proxy;
-
-import org.jspecify.annotations.NullMarked;
