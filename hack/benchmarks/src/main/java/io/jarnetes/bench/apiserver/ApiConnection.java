@@ -1,6 +1,7 @@
 package io.jarnetes.bench.apiserver;
 
 import io.jarnetes.base.tls.Tls;
+import io.jarnetes.text.pem.Pem;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -82,7 +83,7 @@ final class ApiConnection implements AutoCloseable {
         Tls.Identity admin = Tls.Identity.read(pki.resolve("admin.crt"), pki.resolve("admin.key"));
         return SslContextBuilder.forClient()
                 .sslProvider(SslProvider.OPENSSL)
-                .trustManager(pki.resolve("ca.crt").toFile())
+                .trustManager(Pem.certificates(pki.resolve("ca.crt")))
                 .keyManager(admin.key(), admin.chain())
                 .applicationProtocolConfig(
                         new ApplicationProtocolConfig(

@@ -1,5 +1,5 @@
 /**
- * Text in the format of Go's libraries: quoted strings, JSON, tables, sizes.
+ * Text in the format of Go's libraries: JSON of messages, tables, sizes.
  *
  * <p>A {@code String} here, as everywhere in {@code etcdctl}, stands for bytes, one char for each,
  * because keys and values needn't be text: see {@link io.jarnetes.etcd.ctl.text.Bytes}.

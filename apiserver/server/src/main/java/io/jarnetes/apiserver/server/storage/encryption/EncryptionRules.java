@@ -67,8 +67,7 @@ final class EncryptionRules {
 
     private void overlap(String path, List<String> names) {
         List<GroupResource> all = names.stream().map(GroupResource::parse).toList();
-        String found =
-                "[" + String.join(",", names.stream().map(GoQuote::of).toList()) + "]";
+        String found = "[" + String.join(",", names.stream().map(GoQuote::of).toList()) + "]";
         if (new HashSet<>(all).size() < all.size()) {
             invalid(path, found, "the same resource cannot be specified multiple times");
         }
