@@ -43,8 +43,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The steps that every request goes through, in upstream's order: recovery, audit ID,
+ * The steps that every request goes through, in upstream's order: recovery, audit ID, deadline,
  * authentication, impersonation, limits, authorization; then the handler of its resource or path.
+ * Each {@code with...} method is one step, which calls the next.
  */
 public final class RequestFilters implements Application {
 
@@ -154,7 +155,7 @@ public final class RequestFilters implements Application {
             return;
         }
         try {
-            inTime(exchange, info, query, start);
+            withDeadline(exchange, info, query, start);
         } catch (ApiException refused) {
             exchange.refusal(refused.status());
             if (auditor != null && exchange.trail() == null) {
@@ -189,7 +190,7 @@ public final class RequestFilters implements Application {
         return new UUID(high, low).toString();
     }
 
-    private void inTime(
+    private void withDeadline(
             ServerExchange exchange, RequestInfo info, Map<String, List<String>> query, long start)
             throws Exception {
         if (settings.goawayChance() > 0
@@ -198,12 +199,12 @@ public final class RequestFilters implements Application {
         }
         if (longRunning(info)) {
             exchange.markLongRunning();
-            pass(exchange, info, query);
+            withIdentity(exchange, info, query);
             return;
         }
         Deadlines.Entry watched = deadlines.add(exchange, start + timeout(query).toNanos());
         try {
-            pass(exchange, info, query);
+            withIdentity(exchange, info, query);
         } finally {
             deadlines.remove(watched);
         }
@@ -217,18 +218,21 @@ public final class RequestFilters implements Application {
         if (asked.isEmpty()) {
             return settings.requestTimeout();
         }
-        Duration wish;
+        Duration requested;
         try {
-            wish = GoDuration.parse(asked);
+            requested = GoDuration.parse(asked);
         } catch (IllegalArgumentException e) {
             throw ApiException.badRequest(
                     "invalid timeout specified in the request URL - " + e.getMessage());
         }
-        boolean shorter = wish.isPositive() && wish.compareTo(settings.requestTimeout()) < 0;
-        return shorter ? wish : settings.requestTimeout();
+        boolean shorter =
+                requested.isPositive() && requested.compareTo(settings.requestTimeout()) < 0;
+        return shorter ? requested : settings.requestTimeout();
     }
 
-    private void pass(ServerExchange exchange, RequestInfo info, Map<String, List<String>> query)
+    /** Authenticates, begins the audit trail, and impersonates. A CORS preflight needs no user. */
+    private void withIdentity(
+            ServerExchange exchange, RequestInfo info, Map<String, List<String>> query)
             throws Exception {
         if (cors.answers(exchange)) {
             return;
@@ -246,7 +250,15 @@ public final class RequestFilters implements Application {
         if (trail != null && user != real) {
             trail.impersonates(user, impersonation.constraint(real));
         }
-        asked = attributes(user, info, query);
+        withFlowControl(exchange, info, query, attributes(user, info, query));
+    }
+
+    private void withFlowControl(
+            ServerExchange exchange,
+            RequestInfo info,
+            Map<String, List<String>> query,
+            Attributes asked)
+            throws Exception {
         boolean watching = info.verb().equals("watch");
         try (Seat seat =
                 exchange.longRunning() && !watching ? null : seat(exchange, asked, query)) {
@@ -254,7 +266,7 @@ public final class RequestFilters implements Application {
                 // Once a watch has begun, it costs little, so its seat is freed.
                 exchange.onStart(seat::close);
             }
-            counted(exchange, info, query, asked, trail);
+            withInFlightLimit(exchange, info, query, asked);
         } catch (TooManyRequestsException e) {
             metrics.rejected(!asked.readOnly());
             Answers.tooManyRequests(exchange);
@@ -282,12 +294,11 @@ public final class RequestFilters implements Application {
                 exchange::onClose);
     }
 
-    private void counted(
+    private void withInFlightLimit(
             ServerExchange exchange,
             RequestInfo info,
             Map<String, List<String>> query,
-            Attributes asked,
-            @Nullable AuditTrail trail)
+            Attributes asked)
             throws Exception {
         boolean counted = !exchange.longRunning() && !asked.user().inGroup(UserInfo.GROUP_MASTERS);
         if (counted && !limiter.enter(info.verb())) {
@@ -296,17 +307,25 @@ public final class RequestFilters implements Application {
             return;
         }
         try {
-            authorize(asked, trail);
-            if (exchange.bodyTooLarge()) {
-                throw ApiException.requestEntityTooLarge(
-                        "limit is " + ExchangeHandler.MAX_BODY_BYTES);
-            }
-            dispatch(exchange, info, query, asked.user());
+            withAuthorization(exchange, info, query, asked);
         } finally {
             if (counted) {
                 limiter.leave(info.verb());
             }
         }
+    }
+
+    private void withAuthorization(
+            ServerExchange exchange,
+            RequestInfo info,
+            Map<String, List<String>> query,
+            Attributes asked)
+            throws Exception {
+        authorize(asked, exchange.trail());
+        if (exchange.bodyTooLarge()) {
+            throw ApiException.requestEntityTooLarge("limit is " + ExchangeHandler.MAX_BODY_BYTES);
+        }
+        dispatch(exchange, info, query, asked.user());
     }
 
     private static boolean longRunning(RequestInfo info) {
