@@ -1,11 +1,8 @@
 package io.jarnetes.base;
 
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -16,7 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * <p>It takes a long time between two readings for a pause, so somebody must read it often. {@link
  * Watchdog#clock} returns one for which that is done. Safe for any thread; never blocks.
  */
-public final class AwakeClock extends Clock {
+public final class AwakeClock implements InstantSource {
 
     private final InstantSource monotonic;
     private final Duration longestStep;
@@ -43,15 +40,5 @@ public final class AwakeClock extends Clock {
         Duration step = Duration.between(before.monotonic(), now);
         return new Reading(
                 now, before.awake().plus(step.compareTo(longestStep) < 0 ? step : longestStep));
-    }
-
-    @Override
-    public ZoneId getZone() {
-        return ZoneOffset.UTC;
-    }
-
-    @Override
-    public Clock withZone(ZoneId zone) {
-        return this;
     }
 }

@@ -2,6 +2,7 @@ package io.jarnetes.base;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -36,7 +37,7 @@ public final class Watchdog {
     }
 
     private static Clock begin() {
-        Clock clock = new AwakeClock(new MonotonicClock(), PAUSE);
+        Clock clock = new AwakeClock(new MonotonicClock(), PAUSE).withZone(ZoneOffset.UTC);
         Thread.ofPlatform().name("watchdog").daemon().start(() -> watch(clock));
         return clock;
     }

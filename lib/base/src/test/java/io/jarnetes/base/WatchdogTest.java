@@ -3,9 +3,9 @@ package io.jarnetes.base;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.management.ManagementFactory;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -67,7 +67,7 @@ class WatchdogTest {
     @Test
     void aPauseCountsAsOneStep() {
         AtomicLong millis = new AtomicLong();
-        Clock clock =
+        InstantSource clock =
                 new AwakeClock(() -> Instant.ofEpochMilli(millis.get()), Duration.ofSeconds(1));
         millis.addAndGet(200);
         assertThat(clock.millis()).isEqualTo(200);

@@ -18,6 +18,7 @@ import io.jarnetes.kubemodel.Json;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -175,7 +176,7 @@ class LeaderElectorTest {
                                 Duration.ofSeconds(10),
                                 RETRY),
                         wall,
-                        new AwakeClock(monotonic, Duration.ofSeconds(1)),
+                        new AwakeClock(monotonic, Duration.ofSeconds(1)).withZone(ZoneOffset.UTC),
                         Log.none());
         holder.acquire();
         AtomicInteger tries = new AtomicInteger();
