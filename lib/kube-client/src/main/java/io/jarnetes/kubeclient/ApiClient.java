@@ -1,7 +1,5 @@
 package io.jarnetes.kubeclient;
 
-import io.jarnetes.base.tls.Followed;
-import io.jarnetes.base.tls.Tls;
 import io.jarnetes.kubeclient.http.ClientLoop;
 import io.jarnetes.kubeclient.http.ClientRequest;
 import io.jarnetes.kubeclient.http.ClientResponse;
@@ -11,24 +9,18 @@ import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.access.SubjectAccessReview;
-import io.jarnetes.text.pem.Pem;
 import io.jarnetes.text.pem.TlsException;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -65,7 +57,6 @@ public final class ApiClient implements AutoCloseable {
      */
     static final int MAX_IN_FLIGHT = 16;
 
-    private static final String[] PROTOCOLS = {"h2", "http/1.1"};
     private static final String JSON_TYPE = "application/json";
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
@@ -107,8 +98,8 @@ public final class ApiClient implements AutoCloseable {
         Supplier<@Nullable SslContext> tls;
         Supplier<String> token;
         try {
-            tls = tls(config);
-            token = token(config);
+            tls = ClientCredentials.tls(config);
+            token = ClientCredentials.token(config);
         } catch (TlsException e) {
             throw new IOException("the credentials can't be used: " + e.getMessage(), e);
         }
@@ -119,50 +110,6 @@ public final class ApiClient implements AutoCloseable {
                 userAgent,
                 REQUEST_TIMEOUT,
                 true);
-    }
-
-    private static @Nullable Supplier<String> token(KubeConfig config) {
-        String token = config.token();
-        Path file = config.files().token();
-        if (file == null) {
-            return token == null ? null : () -> token;
-        }
-        return new Followed<>(List.of(file), () -> Pem.read(file).strip());
-    }
-
-    private static Supplier<@Nullable SslContext> tls(KubeConfig config) {
-        if (!config.server().startsWith("https:")) {
-            return () -> null;
-        }
-        List<Path> files = config.files().ofConnection();
-        if (files.isEmpty()) {
-            SslContext context = context(config);
-            return () -> context;
-        }
-        Followed<SslContext> contexts = new Followed<>(files, () -> context(config.readAgain()));
-        return contexts::get;
-    }
-
-    private static SslContext context(KubeConfig config) {
-        String certificate = config.clientCertificate();
-        String key = config.clientKey();
-        Tls.Identity identity =
-                certificate == null || key == null
-                        ? null
-                        : Tls.Identity.parse(
-                                certificate, "the client certificate", key, "the client key");
-        if (config.insecure()) {
-            return Tls.client(identity, new AnyServer(), PROTOCOLS);
-        }
-        String authority = config.certificateAuthority();
-        // Verifies by Go's rules, because upstream's programs accept serving certificates that the
-        // JDK refuses.
-        return Tls.client(
-                identity,
-                authority == null
-                        ? Tls.systemAuthorities()
-                        : Pem.certificates(authority, "the certificate authority"),
-                PROTOCOLS);
     }
 
     /**
@@ -307,7 +254,7 @@ public final class ApiClient implements AutoCloseable {
      */
     public InputStream stream(String path, String accept, Duration limit) {
         HttpStream response =
-                await(
+                ApiResponses.await(
                         http.stream(ClientRequest.get(path, headers(accept, null))),
                         "GET " + path,
                         limit);
@@ -315,7 +262,7 @@ public final class ApiClient implements AutoCloseable {
             return response.body();
         }
         try (InputStream body = response.body()) {
-            throw failure(response.code(), body.readAllBytes());
+            throw ApiResponses.failure(response.code(), body.readAllBytes());
         } catch (IOException e) {
             throw ApiException.unreachable("GET " + path, e);
         }
@@ -336,7 +283,8 @@ public final class ApiClient implements AutoCloseable {
 
     private ObjectNode send(
             String method, String path, String accept, String contentType, byte @Nullable [] body) {
-        return parse(method + " " + path, exchange(method, path, accept, contentType, body));
+        return ApiResponses.parse(
+                method + " " + path, exchange(method, path, accept, contentType, body));
     }
 
     /**
@@ -361,18 +309,11 @@ public final class ApiClient implements AutoCloseable {
                     if (failure != null) {
                         sent.cancel(true);
                         Throwable cause = failure.getCause();
-                        throw ApiException.unreachable(what, cause == null ? late(timeout) : cause);
+                        throw ApiException.unreachable(
+                                what, cause == null ? ApiResponses.timedOut(timeout) : cause);
                     }
-                    return KubeObject.of(parse(what, body(response)));
+                    return KubeObject.of(ApiResponses.parse(what, ApiResponses.body(response)));
                 });
-    }
-
-    private static ObjectNode parse(String what, byte[] response) {
-        try {
-            return Json.parse(response);
-        } catch (IllegalArgumentException e) {
-            throw ApiException.unreachable(what + ": invalid response", e);
-        }
     }
 
     private byte[] exchange(
@@ -381,11 +322,11 @@ public final class ApiClient implements AutoCloseable {
         ClientResponse response;
         awaitTurn();
         try {
-            response = await(http.send(request), method + " " + path, timeout);
+            response = ApiResponses.await(http.send(request), method + " " + path, timeout);
         } finally {
             turns.release();
         }
-        return body(response);
+        return ApiResponses.body(response);
     }
 
     private ClientRequest request(
@@ -394,50 +335,12 @@ public final class ApiClient implements AutoCloseable {
                 method, path, headers(accept, body == null ? null : contentType), body);
     }
 
-    private static IOException late(Duration limit) {
-        return new IOException("no response within " + limit.toMillis() + " ms");
-    }
-
-    private static byte[] body(ClientResponse response) {
-        if (!response.successful()) {
-            throw failure(response.code(), response.body());
-        }
-        return response.body();
-    }
-
     private void awaitTurn() {
         try {
             turns.acquire();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new StoppedException();
-        }
-    }
-
-    private static <T> T await(CompletableFuture<T> future, String what, Duration limit) {
-        try {
-            return future.get(limit.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            future.cancel(true);
-            Thread.currentThread().interrupt();
-            throw new StoppedException();
-        } catch (TimeoutException e) {
-            future.cancel(true);
-            throw ApiException.unreachable(what, late(limit));
-        } catch (ExecutionException e) {
-            Throwable cause = e.getCause();
-            throw ApiException.unreachable(what, cause == null ? e : cause);
-        } catch (CancellationException e) {
-            throw ApiException.unreachable(what, e);
-        }
-    }
-
-    private static ApiException failure(int code, byte[] body) {
-        try {
-            return ApiException.of(code, Json.parse(body));
-        } catch (IllegalArgumentException e) {
-            return ApiException.of(
-                    code, Json.of("message", new String(body, StandardCharsets.UTF_8).strip()));
         }
     }
 
