@@ -57,6 +57,7 @@ public final class ControlPlane implements AutoCloseable {
     private final DataDirectory directory;
     private final CommandLines lines;
     private final UpOptions options;
+    private final boolean inLab;
     private final Progress progress;
     private final Credentials credentials;
     private final AdministratorKey administratorKey;
@@ -66,12 +67,17 @@ public final class ControlPlane implements AutoCloseable {
     private @Nullable Snapshots snapshots;
 
     private ControlPlane(
-            DataDirectory directory, CommandLines lines, UpOptions options, Progress progress) {
+            DataDirectory directory,
+            CommandLines lines,
+            UpOptions options,
+            boolean inLab,
+            Progress progress) {
         this.directory = directory;
         this.lines = lines;
         this.options = options;
+        this.inLab = inLab;
         this.progress = progress;
-        this.credentials = new Credentials(options, lines);
+        this.credentials = new Credentials(options, lines, inLab);
         this.administratorKey = new AdministratorKey(credentials);
         this.components = new Components(lines.all(), this::launch, progress::notice, this::record);
     }
@@ -83,15 +89,17 @@ public final class ControlPlane implements AutoCloseable {
      *     is left running, and a first start leaves no incomplete files
      */
     public static ControlPlane start(UpOptions options, Progress progress) {
-        return start(options, progress, new CompletableFuture<>());
+        boolean inLab = LabContainer.isIndicatedBy(System.getenv());
+        return start(options, inLab, progress, new CompletableFuture<>());
     }
 
     /** Starts everything, but returns early, without being ready, once {@code stop} completes. */
-    static ControlPlane start(UpOptions options, Progress progress, CompletableFuture<Void> stop) {
+    static ControlPlane start(
+            UpOptions options, boolean inLab, Progress progress, CompletableFuture<Void> stop) {
         refuseWindows();
         DataDirectory directory = DataDirectory.open(options.dataDir());
         try {
-            ControlPlane cluster = prepare(directory, options, progress);
+            ControlPlane cluster = prepare(directory, options, inLab, progress);
             try {
                 cluster.run(stop);
             } catch (RuntimeException | Error e) {
@@ -118,19 +126,24 @@ public final class ControlPlane implements AutoCloseable {
 
     /** Fills a data directory with everything that the components need, without starting them. */
     static ControlPlane prepare(DataDirectory directory, UpOptions options) {
-        return prepare(directory, options, Progress.silent());
+        return prepare(directory, options, false, Progress.silent());
     }
 
     private static ControlPlane prepare(
-            DataDirectory directory, UpOptions options, Progress progress) {
+            DataDirectory directory, UpOptions options, boolean inLab, Progress progress) {
         directory.check(options);
         Ports ports = Ports.choose(options, directory.peerPorts());
         directory.remember(options, ports, Machine.name());
         CommandLines lines =
                 new CommandLines(options, ports, directory.path(), directory.identity());
-        ControlPlane cluster = new ControlPlane(directory, lines, options, progress);
+        ControlPlane cluster = new ControlPlane(directory, lines, options, inLab, progress);
         cluster.credentials.complete();
         return cluster;
+    }
+
+    /** See {@link LabContainer}. */
+    boolean inLab() {
+        return inLab;
     }
 
     private static void discard(DataDirectory directory, Throwable why) {

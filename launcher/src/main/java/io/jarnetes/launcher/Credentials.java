@@ -32,14 +32,16 @@ final class Credentials {
     private final List<String> hosts;
     private final Optional<String> remoteServer;
 
-    Credentials(UpOptions options, CommandLines lines) {
+    /**
+     * @param inLab see {@link LabContainer}
+     */
+    Credentials(UpOptions options, CommandLines lines, boolean inLab) {
         Hosts.checkSans(options.sans());
         BindAddress bind = BindAddress.of(options.bindAddress());
         this.hosts =
                 Stream.concat(bind.names().stream(), options.sans().stream()).distinct().toList();
         // Nobody else reaches the address of a container; its host is known only from --san.
-        Optional<String> remote =
-                LabContainer.isThisProcess() ? options.sans().stream().findFirst() : bind.remote();
+        Optional<String> remote = inLab ? options.sans().stream().findFirst() : bind.remote();
         this.remoteServer = remote.map(lines::apiserverUrl);
         this.options = options;
         this.lines = lines;

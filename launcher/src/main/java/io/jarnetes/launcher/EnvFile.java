@@ -22,7 +22,7 @@ final class EnvFile {
     private EnvFile() {}
 
     static String text(ControlPlane cluster) {
-        if (!LabContainer.isThisProcess()) {
+        if (!cluster.inLab()) {
             return exports(cluster, file -> Shell.quoted(file.toString()));
         }
         Path dir = cluster.dataDir();

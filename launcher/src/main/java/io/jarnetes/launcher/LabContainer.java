@@ -1,5 +1,7 @@
 package io.jarnetes.launcher;
 
+import java.util.Map;
+
 /**
  * Whether this process is the container of the lab {@code compose/06-all-in-one}. Its user is then
  * on the host, which sees the data directory at a path that we don't know.
@@ -8,7 +10,7 @@ final class LabContainer {
 
     private LabContainer() {}
 
-    static boolean isThisProcess() {
-        return Boolean.parseBoolean(System.getenv("JARNETES_LAB"));
+    static boolean isIndicatedBy(Map<String, String> env) {
+        return Boolean.parseBoolean(env.get("JARNETES_LAB"));
     }
 }

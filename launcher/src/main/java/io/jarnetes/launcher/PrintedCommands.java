@@ -25,7 +25,8 @@ record PrintedCommands(List<String> commands, List<String> notes) {
      * their certificates don't exist yet, or don't fit the addresses, the command that corrects
      * this comes first.
      */
-    static PrintedCommands of(UpOptions options, Remembered remembered, CommandName command) {
+    static PrintedCommands of(
+            UpOptions options, boolean inLab, Remembered remembered, CommandName command) {
         Ports ports = Ports.plan(options, remembered.peerPorts());
         String identity =
                 remembered.identity().isEmpty()
@@ -35,7 +36,7 @@ record PrintedCommands(List<String> commands, List<String> notes) {
                 new CommandLines(
                         options, ports, options.dataDir().toAbsolutePath().normalize(), identity);
         List<String> printed = new ArrayList<>();
-        Credentials credentials = new Credentials(options, lines);
+        Credentials credentials = new Credentials(options, lines, inLab);
         if (!remembered.exists()) {
             printed.add(
                     line(command, "pki", pki(credentials, lines, "init", "--out=" + lines.pki())));

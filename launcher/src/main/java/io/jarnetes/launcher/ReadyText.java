@@ -17,10 +17,6 @@ final class ReadyText {
      * @param highlighted whether to print the commands in bold
      */
     static String of(Path dir, boolean highlighted) {
-        if (LabContainer.isThisProcess()) {
-            // The paths would be wrong on the host; the lab's guide prints the right ones.
-            return "";
-        }
         String text =
                 """
                 In another shell:

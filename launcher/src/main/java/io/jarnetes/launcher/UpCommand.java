@@ -119,13 +119,15 @@ final class UpCommand extends OwnCommand {
         flagsOnly(words);
         Path dir = OwnFlags.directory(dataDir);
         Remembered remembered = Remembered.read(dir);
+        boolean inLab = LabContainer.isIndicatedBy(invocation.env());
         if (printCommands.get()) {
             // For a running control plane, prints the commands that match how it was started.
             boolean runs = DirectoryLock.isHeld(dir);
             UpOptions options =
                     options(dir, runs ? remembered.lastStart() : usual(remembered, dir), runs);
             PrintedCommands printed =
-                    PrintedCommands.of(options, remembered, CommandName.of(invocation.env()));
+                    PrintedCommands.of(
+                            options, inLab, remembered, CommandName.of(invocation.env()));
             printed.commands().forEach(invocation.out()::println);
             invocation.out().flush();
             printed.notes().forEach(invocation.err()::println);
@@ -133,7 +135,7 @@ final class UpCommand extends OwnCommand {
         }
         UpOptions options = options(dir, usual(remembered, dir), false);
         if (!temporary.get()) {
-            return up(options, invocation, null);
+            return up(options, inLab, invocation, null);
         }
         if (remembered.exists()) {
             throw new UserException(
@@ -142,7 +144,7 @@ final class UpCommand extends OwnCommand {
         }
         Owner owner = new Owner(System.in, invocation.out(), invocation.stop());
         owner.watch();
-        int status = up(options.withTemporaryData(), invocation, owner);
+        int status = up(options.withTemporaryData(), inLab, invocation, owner);
         try {
             DataDirectory.delete(dir);
         } catch (IOException e) {
@@ -154,16 +156,21 @@ final class UpCommand extends OwnCommand {
     /**
      * @param owner the owner of a temporary control plane; null for any other
      */
-    private static int up(UpOptions options, Invocation invocation, @Nullable Owner owner) {
+    private static int up(
+            UpOptions options, boolean inLab, Invocation invocation, @Nullable Owner owner) {
         PrintStream out = invocation.out();
         try (ControlPlane cluster =
                 ControlPlane.start(
-                        options, new StartLog(out, System::nanoTime), invocation.stop())) {
+                        options, inLab, new StartLog(out, System::nanoTime), invocation.stop())) {
             if (!invocation.stop().isDone()) {
                 long started = ManagementFactory.getRuntimeMXBean().getStartTime();
                 double seconds = (System.currentTimeMillis() - started) / 1000.0;
                 out.printf(Locale.ROOT, "ready in %.2f s%n%n", seconds);
-                out.print(ReadyText.of(options.dataDir(), Terminal.highlights(invocation)));
+                // A container's paths would be wrong on the host; the lab's guide prints the right
+                // ones.
+                if (!inLab) {
+                    out.print(ReadyText.of(options.dataDir(), Terminal.highlights(invocation)));
+                }
                 out.flush();
                 notifyServiceManager(invocation);
                 if (owner != null) {
