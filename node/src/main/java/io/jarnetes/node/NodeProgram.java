@@ -3,12 +3,14 @@ package io.jarnetes.node;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.base.flags.FlagException;
+import io.jarnetes.base.flags.FlagUsage;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.tls.Subjects;
 import io.jarnetes.kubeclient.KubeConfig;
+import io.jarnetes.text.flags.FlagException;
+import io.jarnetes.text.flags.FlagSyntax;
 import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,7 +30,7 @@ public final class NodeProgram implements Program {
     private static final Pattern ENDING = Pattern.compile("(\\d{1,3})$");
     private static final int ADDRESSES = 250;
 
-    private final Flags flags = new Flags(Flags.Style.PFLAG);
+    private final Flags flags = new Flags(FlagSyntax.RELAXED_PFLAG);
     private final Flag<List<String>> kubeconfigs =
             flags.stringArray(
                     "kubeconfig",
@@ -61,7 +63,7 @@ public final class NodeProgram implements Program {
         if (help.get()) {
             invocation
                     .out()
-                    .print("Usage: jarnetes node --kubeconfig FILE ...\n\n" + flags.usage());
+                    .print("Usage: jarnetes node --kubeconfig FILE ...\n\n" + FlagUsage.of(flags));
             return 0;
         }
         if (kubeconfigs.get().isEmpty()) {

@@ -1,12 +1,14 @@
 package io.jarnetes.launcher.commands;
 
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.base.flags.FlagException;
+import io.jarnetes.base.flags.FlagUsage;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.text.Suggestion;
 import io.jarnetes.launcher.text.TextEncoding;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.text.flags.FlagException;
+import io.jarnetes.text.flags.FlagSyntax;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +26,7 @@ public final class OwnFlags {
     private static final int LAST_PORT = 65_535;
     private static final List<String> HELP = List.of("-h", "-help", "--help");
 
-    private final Flags flags = new Flags(Flags.Style.PFLAG);
+    private final Flags flags = new Flags(FlagSyntax.RELAXED_PFLAG);
     private final Map<String, String> wanted = new HashMap<>();
     private final Map<Flag<Integer>, Range> ranges = new HashMap<>();
 
@@ -169,6 +171,6 @@ public final class OwnFlags {
 
     /** The lines of a help text for some of the flags. */
     String usage(Predicate<Flag<?>> shown) {
-        return flags.usage(shown, Flag::usage);
+        return FlagUsage.of(flags, shown);
     }
 }

@@ -1,6 +1,11 @@
 package io.jarnetes.base.flags;
 
 import io.jarnetes.text.GoDuration;
+import io.jarnetes.text.GoStrconv;
+import io.jarnetes.text.flags.ArgumentParser;
+import io.jarnetes.text.flags.FlagException;
+import io.jarnetes.text.flags.FlagSyntax;
+import io.jarnetes.text.flags.FlagValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -9,14 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.ISetter;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
 
 /**
  * A set of flags: declare, {@link #parse}, read. If a flag is repeated, the last value wins; lists
@@ -24,21 +22,12 @@ import picocli.CommandLine.Model.PositionalParamSpec;
  */
 public final class Flags {
 
-    /** Whose syntax and error texts apply. */
-    public enum Style {
-        /** spf13/pflag, as the kube programs and etcdctl: {@code --name value}, {@code -v2}. */
-        PFLAG,
-        /** Go's flag package, as etcd: {@code -name} and {@code --name} are the same. */
-        GO
-    }
-
-    private final Style style;
+    private final ArgumentParser arguments;
     private final Map<String, Flag<?>> flags = new LinkedHashMap<>();
-    private final Map<Character, String> shorthands = new LinkedHashMap<>();
     private List<String> positional = List.of();
 
-    public Flags(Style style) {
-        this.style = style;
+    public Flags(FlagSyntax syntax) {
+        this.arguments = new ArgumentParser(syntax);
     }
 
     public Flag<String> string(String name, String initial, String usage) {
@@ -63,7 +52,7 @@ public final class Flags {
     }
 
     public Flag<Boolean> bool(String name, boolean initial, String usage) {
-        return add(name, "bool", initial, usage, (was, first, word) -> GoValues.bool(word));
+        return add(name, "bool", initial, usage, (was, first, word) -> GoStrconv.parseBool(word));
     }
 
     public Flag<Integer> integer(String name, int initial, String usage) {
@@ -72,20 +61,26 @@ public final class Flags {
                 "int",
                 initial,
                 usage,
-                (was, first, word) -> Math.toIntExact(GoValues.integer(word, 32)));
+                (was, first, word) -> Math.toIntExact(GoStrconv.parseIntLiteral(word, 32)));
     }
 
     public Flag<Long> longInteger(String name, long initial, String usage) {
-        return add(name, "int", initial, usage, (was, first, word) -> GoValues.integer(word, 64));
+        return add(
+                name,
+                "int",
+                initial,
+                usage,
+                (was, first, word) -> GoStrconv.parseIntLiteral(word, 64));
     }
 
     /** Go's uint64, read unsigned. */
     public Flag<Long> unsigned(String name, long initial, String usage) {
-        return add(name, "uint", initial, usage, (was, first, word) -> GoValues.unsigned(word));
+        return add(
+                name, "uint", initial, usage, (was, first, word) -> GoStrconv.parseUint(word, 10));
     }
 
     public Flag<Double> number(String name, double initial, String usage) {
-        return add(name, "float", initial, usage, (was, first, word) -> GoValues.number(word));
+        return add(name, "float", initial, usage, (was, first, word) -> GoStrconv.parseFloat(word));
     }
 
     /** Go's durations: {@code 1h2m3.5s}, {@code 100ms}. */
@@ -100,11 +95,7 @@ public final class Flags {
                 "strings",
                 List.copyOf(initial),
                 usage,
-                (was, first, word) ->
-                        gather(
-                                was,
-                                first,
-                                word.isEmpty() ? List.of() : List.of(word.split(",", -1))));
+                (was, first, word) -> gather(was, first, FlagValues.list(word)));
     }
 
     /** One value for each use of the flag, commas included; a repeated flag adds. */
@@ -126,14 +117,14 @@ public final class Flags {
                 usage,
                 (was, first, word) -> {
                     Map<String, String> all = new LinkedHashMap<>(first ? Map.of() : was);
-                    all.putAll(GoValues.pairs(word));
+                    all.putAll(FlagValues.pairs(word));
                     return Collections.unmodifiableMap(all);
                 });
     }
 
     /** Lets a flag be given by one letter too ({@code -v}). */
     public void shorthand(char letter, Flag<?> flag) {
-        shorthands.put(letter, flag.name());
+        arguments.shorthand(letter, flag.name());
     }
 
     private static List<String> gather(List<String> was, boolean first, List<String> more) {
@@ -145,163 +136,35 @@ public final class Flags {
     private <T> Flag<T> add(
             String name, String type, T initial, String usage, Flag.Parser<T> parser) {
         Flag<T> flag = new Flag<>(name, type, initial, usage, parser);
-        if (flags.putIfAbsent(name, flag) != null) {
-            throw new IllegalArgumentException("flag redefined: " + name);
-        }
+        arguments.declare(name, type, flag::take);
+        flags.put(name, flag);
         return flag;
     }
 
     /**
      * Takes the words of a command line.
      *
+     * @return the words that aren't flags
      * @throws FlagException with upstream's text for unknown flags, missing and bad values
      */
-    public void parse(List<String> args) throws FlagException {
-        CommandSpec spec = CommandSpec.create();
-        List<Given> given = new ArrayList<>();
-        for (Flag<?> flag : flags.values()) {
-            OptionSpec.Builder option =
-                    OptionSpec.builder(names(flag)).type(String.class).arity("1");
-            // Takes the values one by one, so that flags that collect values see every word.
-            spec.addOption(option.setter(new Taker(flag, given)).build());
-        }
-        List<String> rest = new ArrayList<>();
-        spec.addPositional(
-                PositionalParamSpec.builder()
-                        .arity("0..*")
-                        .type(List.class)
-                        .auxiliaryTypes(String.class)
-                        .build());
-        CommandLine line =
-                new CommandLine(spec)
-                        .setTrimQuotes(false)
-                        .setOverwrittenOptionsAllowed(true)
-                        .setAllowOptionsAsOptionParameters(true)
-                        .setExpandAtFiles(false);
-        try {
-            line.parseArgs(normalised(args));
-            // picocli adds one match for each run of words between flags, and each holds all of the
-            // words.
-            List<String> words = spec.positionalParameters().getFirst().getValue();
-            if (words != null) {
-                rest.addAll(words);
-            }
-        } catch (CommandLine.MissingParameterException missing) {
-            throw missing(missing);
-        } catch (CommandLine.UnmatchedArgumentException unmatched) {
-            throw unknown(unmatched.getUnmatched().get(0));
-        } catch (CommandLine.ParameterException other) {
-            throw new FlagException(
-                    FlagException.Kind.BAD_VALUE, String.valueOf(other.getMessage()));
-        }
-        for (Given one : given) {
-            take(one.flag(), one.word());
-        }
-        positional = List.copyOf(rest);
+    public List<String> parse(List<String> args) throws FlagException {
+        positional = arguments.parse(args);
+        return positional;
     }
 
     /** Gives a flag from elsewhere, such as an environment variable or a config file. */
     public void set(String name, String word) throws FlagException {
-        Flag<?> flag = flags.get(name);
-        if (flag == null) {
-            throw unknown("--" + name);
-        }
-        take(flag, word);
+        arguments.set(name, word);
     }
 
-    private void take(Flag<?> flag, String word) throws FlagException {
-        try {
-            flag.take(word);
-        } catch (IllegalArgumentException e) {
-            throw bad(flag, word, String.valueOf(e.getMessage()));
-        }
-    }
-
-    private String[] names(Flag<?> flag) {
-        List<String> names = new ArrayList<>();
-        names.add("--" + flag.name());
-        shorthands.forEach((letter, name) -> {
-            if (name.equals(flag.name())) {
-                names.add("-" + letter);
-            }
-        });
-        return names.toArray(String[]::new);
-    }
-
-    /**
-     * For Go's package, turns a single dash into two; gives a boolean without a value {@code true}.
-     */
-    private String[] normalised(List<String> args) {
-        List<String> words = new ArrayList<>();
-        boolean end = false;
-        for (String arg : args) {
-            String word = arg;
-            if (!end && style == Style.GO && word.length() > 1 && word.startsWith("-")) {
-                word = word.startsWith("--") ? word : "-" + word;
-            }
-            if (!end && word.equals("-help") && flags.containsKey("help")) {
-                // pflag would read -help as five flags of one letter, of which only -h exists.
-                word = "--help";
-            }
-            end = end || word.equals("--");
-            Flag<?> flag = end ? null : named(word);
-            words.add(flag != null && flag.isBoolean() ? word + "=true" : word);
-        }
-        return words.toArray(String[]::new);
-    }
-
-    /**
-     * The flag that this word names if its value follows as the next word; null for a word that
-     * carries its value, and for all others.
-     */
-    public @Nullable Flag<?> given(String word) {
-        return named(word);
+    /** See {@link ArgumentParser#firstPositional}. */
+    public int firstPositional(List<String> words) {
+        return arguments.firstPositional(words);
     }
 
     /** The letter that the flag can be given by, or null. */
     public @Nullable Character shorthandOf(Flag<?> flag) {
-        for (Map.Entry<Character, String> entry : shorthands.entrySet()) {
-            if (entry.getValue().equals(flag.name())) {
-                return entry.getKey();
-            }
-        }
-        return null;
-    }
-
-    private @Nullable Flag<?> named(String word) {
-        if (word.startsWith("--")) {
-            return flags.get(word.substring(2));
-        }
-        String name = word.length() == 2 ? shorthands.get(word.charAt(1)) : null;
-        return name == null ? null : flags.get(name);
-    }
-
-    private FlagException missing(CommandLine.MissingParameterException missing) {
-        String name = "";
-        if (!missing.getMissing().isEmpty()
-                && missing.getMissing().get(0) instanceof OptionSpec option) {
-            name = option.longestName();
-        }
-        String text =
-                style == Style.GO
-                        ? "flag needs an argument: -" + name.substring(2)
-                        : "flag needs an argument: " + name;
-        return new FlagException(FlagException.Kind.MISSING_VALUE, text, name, "");
-    }
-
-    private FlagException unknown(String word) {
-        String name = word.contains("=") ? word.substring(0, word.indexOf('=')) : word;
-        String text;
-        if (style == Style.GO) {
-            text = "flag provided but not defined: -" + name.replaceFirst("^-+", "");
-        } else if (name.startsWith("--")) {
-            text = "unknown flag: " + name;
-        } else if (name.startsWith("-")) {
-            text = "unknown shorthand flag: '" + name.charAt(1) + "' in " + word;
-        } else {
-            text = "unknown command \"" + word + "\"";
-        }
-        return new FlagException(FlagException.Kind.UNKNOWN_FLAG, text, name, "");
+        return arguments.shorthandOf(flag.name());
     }
 
     /** The words that aren't flags. */
@@ -317,95 +180,5 @@ public final class Flags {
     /** The flag of that name, or null. */
     public @Nullable Flag<?> find(String name) {
         return flags.get(name);
-    }
-
-    /** pflag's usage text: one flag on each line, sorted by name. */
-    public String usage() {
-        return usage(flag -> true, Flag::usage);
-    }
-
-    /**
-     * The usage text of some of the flags, with descriptions from elsewhere.
-     *
-     * @param shown which flags to show
-     * @param texts the description of each flag
-     */
-    public String usage(Predicate<Flag<?>> shown, Function<Flag<?>, String> texts) {
-        StringBuilder text = new StringBuilder();
-        flags.values().stream()
-                .filter(shown)
-                .sorted(java.util.Comparator.comparing(Flag::name))
-                .forEach(flag -> usage(text, flag, texts.apply(flag)));
-        return text.toString();
-    }
-
-    private void usage(StringBuilder text, Flag<?> flag, String usage) {
-        StringBuilder left = new StringBuilder("      --").append(flag.name());
-        shorthands.forEach((letter, name) -> {
-            if (name.equals(flag.name())) {
-                left.replace(0, 6, "  -" + letter + ", ");
-            }
-        });
-        if (!flag.isBoolean()) {
-            left.append(' ').append(flag.type());
-        }
-        text.append(left);
-        text.append(" ".repeat(Math.max(3, 45 - left.length()))).append(usage);
-        Object initial = flag.defaultValue();
-        boolean plain = initial.equals("") || initial.equals(false) || initial.equals(List.of());
-        if (!plain && !initial.equals(Map.of())) {
-            String shown =
-                    initial instanceof Duration duration
-                            ? GoDuration.format(duration)
-                            : String.valueOf(initial).replace(", ", ",");
-            text.append(" (default ")
-                    .append(initial instanceof String ? '"' + shown + '"' : shown)
-                    .append(')');
-        }
-        text.append('\n');
-    }
-
-    /** One word of the command line and the flag that it is for. */
-    private record Given(Flag<?> flag, String word) {}
-
-    /** Records every word that an option was given. */
-    private record Taker(Flag<?> flag, List<Given> given) implements ISetter {
-
-        @Override
-        @SuppressWarnings("NullAway") // picocli asks for the earlier value, which it doesn't use
-        public <T> T set(@Nullable T value) {
-            if (value != null) {
-                given.add(new Given(flag, value.toString()));
-            }
-            return null;
-        }
-    }
-
-    private FlagException bad(Flag<?> flag, String word, String why) {
-        String text;
-        if (style == Style.PFLAG) {
-            text =
-                    "invalid argument \"%s\" for \"--%s\" flag: %s"
-                            .formatted(word, flag.name(), why);
-        } else if (flag.isBoolean()) {
-            text = "invalid boolean value \"%s\" for -%s: parse error".formatted(word, flag.name());
-        } else {
-            text =
-                    "invalid value \"%s\" for flag -%s: %s"
-                            .formatted(word, flag.name(), goReason(flag, why));
-        }
-        return new FlagException(FlagException.Kind.BAD_VALUE, text, "--" + flag.name(), word);
-    }
-
-    /**
-     * For numbers and durations, Go's package says only whether parsing failed or the value is out
-     * of range.
-     */
-    private static String goReason(Flag<?> flag, String why) {
-        return switch (flag.type()) {
-            case "int", "uint", "float", "duration" ->
-                    why.endsWith("value out of range") ? "value out of range" : "parse error";
-            default -> why;
-        };
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Command line flags with the semantics and error texts of Go's two flag packages, on picocli.
- * {@link io.jarnetes.base.flags.Flags} is the surface.
+ * A program's typed flags ({@link io.jarnetes.base.flags.Flags}) and their help text ({@link
+ * io.jarnetes.base.flags.FlagUsage}). The parser is in {@code io.jarnetes.text.flags}.
  *
  * <p>Threads: one; a set is filled by {@code parse} and read afterwards.
  */

@@ -3,6 +3,8 @@ package io.jarnetes.base.flags;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.text.flags.FlagException;
+import io.jarnetes.text.flags.FlagSyntax;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class FlagsTest {
 
-    private final Flags flags = new Flags(Flags.Style.PFLAG);
+    private final Flags flags = new Flags(FlagSyntax.RELAXED_PFLAG);
     private final Flag<String> text = flags.string("text", "none", "A text.");
     private final Flag<Boolean> on = flags.bool("on", false, "A switch.");
     private final Flag<Integer> count = flags.integer("count", 3, "A count.");
@@ -63,7 +65,7 @@ class FlagsTest {
         parse();
         assertThat(list.get()).containsExactly("x");
         assertThat(text.changed()).isFalse();
-        assertThat(flags.usage())
+        assertThat(FlagUsage.of(flags))
                 .contains("--wait duration")
                 .contains("(default 1m30s)")
                 .contains("(default \"none\")");
@@ -89,13 +91,13 @@ class FlagsTest {
 
     @Test
     void goStyleTakesOneDashOrTwo() throws FlagException {
-        Flags go = new Flags(Flags.Style.GO);
+        Flags go = new Flags(FlagSyntax.GO);
         Flag<String> name = go.string("name", "default", "");
         Flag<Boolean> auth = go.bool("client-cert-auth", false, "");
         go.parse(List.of("-name", "m1", "--client-cert-auth"));
         assertThat(name.get()).isEqualTo("m1");
         assertThat(auth.get()).isTrue();
-        assertThatThrownBy(() -> new Flags(Flags.Style.GO).parse(List.of("--nope")))
+        assertThatThrownBy(() -> new Flags(FlagSyntax.GO).parse(List.of("--nope")))
                 .hasMessage("flag provided but not defined: -nope");
     }
 }

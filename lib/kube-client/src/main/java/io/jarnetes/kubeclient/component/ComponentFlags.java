@@ -2,12 +2,14 @@ package io.jarnetes.kubeclient.component;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.base.flags.FlagException;
+import io.jarnetes.base.flags.FlagUsage;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.tls.ProtocolFlags;
 import io.jarnetes.kubeclient.KubeConfig;
 import io.jarnetes.text.GoDuration;
+import io.jarnetes.text.flags.FlagException;
+import io.jarnetes.text.flags.FlagSyntax;
 import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -46,7 +48,7 @@ public final class ComponentFlags {
     private final String program;
     private final SortedSet<String> ignored = new TreeSet<>();
     private final Map<String, List<Flag<?>>> groups = new LinkedHashMap<>();
-    private final Flags flags = new Flags(Flags.Style.PFLAG);
+    private final Flags flags = new Flags(FlagSyntax.RELAXED_PFLAG);
     private final Flag<String> kubeconfig = string("kubeconfig", "", "Path to kubeconfig file");
     private final Flag<String> master =
             string("master", "", "The address of the Kubernetes API server");
@@ -245,12 +247,11 @@ public final class ComponentFlags {
         groups.forEach((title, members) -> {
             shown.addAll(members);
             text.append('\n').append(title).append(" flags:\n");
-            text.append(flags.usage(members::contains, Flag::usage));
+            text.append(FlagUsage.of(flags, members::contains));
         });
         String others =
-                flags.usage(
-                        flag -> !shown.contains(flag) && !ignored.contains(flag.name()),
-                        Flag::usage);
+                FlagUsage.of(
+                        flags, flag -> !shown.contains(flag) && !ignored.contains(flag.name()));
         if (!others.isEmpty()) {
             text.append("\nOther flags:\n").append(others);
         }

@@ -5,8 +5,10 @@ import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
 import io.jarnetes.apiserver.server.http.HttpServer;
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.base.flags.FlagException;
+import io.jarnetes.base.flags.FlagUsage;
 import io.jarnetes.base.flags.Flags;
+import io.jarnetes.text.flags.FlagException;
+import io.jarnetes.text.flags.FlagSyntax;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +25,7 @@ public final class ApiServerFlags {
     private static final int LAST_PORT = 65_535;
     private static final List<String> RECONCILERS = List.of("master-count", "lease", "none");
 
-    private final Flags flags = new Flags(Flags.Style.PFLAG);
+    private final Flags flags = new Flags(FlagSyntax.RELAXED_PFLAG);
 
     /** Flags of missing features, each with the message for those who set it. */
     private final Map<Flag<?>, String> absent = new LinkedHashMap<>();
@@ -148,7 +150,8 @@ public final class ApiServerFlags {
             int space = line.indexOf(' ');
             texts.put(line.substring(0, space), line.substring(space + 1));
         }
-        return flags.usage(
+        return FlagUsage.of(
+                flags,
                 flag -> !absent.containsKey(flag),
                 flag -> texts.getOrDefault(flag.name(), "Accepted, without effect"));
     }

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.options;
 
-import io.jarnetes.base.flags.GoValues;
+import io.jarnetes.text.GoStrconv;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +62,7 @@ final class FeatureGates {
         }
         boolean on;
         try {
-            on = GoValues.bool(pair[1].strip());
+            on = GoStrconv.parseBool(pair[1].strip());
         } catch (IllegalArgumentException e) {
             return "invalid value of " + name + "=" + pair[1].strip() + ", err: " + e.getMessage();
         }

@@ -3,7 +3,7 @@ package io.jarnetes.apiserver.server.options;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.jarnetes.base.flags.FlagException;
+import io.jarnetes.text.flags.FlagException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

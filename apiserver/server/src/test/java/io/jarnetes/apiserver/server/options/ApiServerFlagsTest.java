@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.apiserver.server.authentication.jwt.JwtSettings;
-import io.jarnetes.base.flags.FlagException;
+import io.jarnetes.text.flags.FlagException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.jarnetes.etcd.ctl.command;
 
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
+import io.jarnetes.text.flags.FlagSyntax;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -130,7 +131,7 @@ public final class Command {
     public Flags flags() {
         Flags known = flags;
         if (known == null) {
-            known = new Flags(Flags.Style.PFLAG);
+            known = new Flags(FlagSyntax.PFLAG);
             flags = known;
             help = known.bool("help", false, "help for " + name());
             known.shorthand('h', help);

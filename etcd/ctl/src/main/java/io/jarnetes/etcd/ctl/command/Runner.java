@@ -1,8 +1,7 @@
 package io.jarnetes.etcd.ctl.command;
 
 import io.jarnetes.base.Invocation;
-import io.jarnetes.base.flags.Flag;
-import io.jarnetes.base.flags.FlagException;
+import io.jarnetes.text.flags.FlagException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -31,7 +30,7 @@ public final class Runner {
         Found found = find(root, invocation.args());
         Command command = found.command();
         List<String> words = found.words();
-        int first = positional(command, words);
+        int first = command.flags().firstPositional(words);
         if (command.root() && first >= 0) {
             if (words.get(first).equals("help")) {
                 return help(words.subList(first + 1, words.size()));
@@ -39,7 +38,7 @@ public final class Runner {
             return unknown(words.get(first));
         }
         try {
-            List<String> args = ArgumentParser.parse(command.flags(), words);
+            List<String> args = command.flags().parse(words);
             if (command.wantsHelp() || command.action() == null) {
                 invocation.out().print(style.help(command));
                 return 0;
@@ -71,7 +70,7 @@ public final class Runner {
         Command command = from;
         List<String> words = new ArrayList<>(all);
         while (true) {
-            int at = positional(command, words);
+            int at = command.flags().firstPositional(words);
             Command child = at < 0 ? null : command.find(words.get(at));
             if (child == null) {
                 return new Found(command, words);
@@ -79,24 +78,6 @@ public final class Runner {
             words.remove(at);
             command = child;
         }
-    }
-
-    /** The position of the first word that is neither a flag nor a flag's value; -1 for none. */
-    private static int positional(Command command, List<String> words) {
-        for (int i = 0; i < words.size(); i++) {
-            String word = words.get(i);
-            if (word.equals("--")) {
-                return i + 1 < words.size() ? i + 1 : -1;
-            }
-            if (!word.startsWith("-") || word.length() == 1) {
-                return i;
-            }
-            Flag<?> flag = command.flags().given(word);
-            if (flag != null && !flag.type().equals("bool")) {
-                i++;
-            }
-        }
-        return -1;
     }
 
     private static void check(Command command, List<String> args) throws FlagException {

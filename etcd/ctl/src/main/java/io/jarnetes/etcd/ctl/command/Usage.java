@@ -1,6 +1,7 @@
 package io.jarnetes.etcd.ctl.command;
 
 import io.jarnetes.base.flags.Flag;
+import io.jarnetes.base.flags.FlagUsage;
 import io.jarnetes.text.GoDuration;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -131,9 +132,7 @@ public final class Usage {
     }
 
     private static String left(Command command, Flag<?> flag) {
-        Character letter = command.flags().shorthandOf(flag);
-        String left = (letter == null ? "      --" : "  -" + letter + ", --") + flag.name();
-        return flag.type().equals("bool") ? left : left + " " + flag.type();
+        return FlagUsage.synopsis(command.flags(), flag);
     }
 
     private static String initial(Flag<?> flag) {

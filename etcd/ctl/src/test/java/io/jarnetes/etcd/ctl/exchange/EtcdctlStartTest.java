@@ -24,8 +24,7 @@ class EtcdctlStartTest {
     private static final Pattern UNWANTED =
             Pattern.compile(
                     "io\\.jarnetes\\.etcd\\.(server|storage|raft|client)\\."
-                            + "|io\\.(netty|grpc)\\.|sun\\.security\\.ssl\\."
-                            + "|picocli\\.CommandLine ");
+                            + "|io\\.(netty|grpc)\\.|sun\\.security\\.ssl\\.");
 
     @TempDir Path folder;
 

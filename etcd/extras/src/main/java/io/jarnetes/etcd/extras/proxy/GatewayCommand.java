@@ -5,6 +5,7 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.server.config.BootException;
+import io.jarnetes.text.flags.FlagSyntax;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -17,7 +18,7 @@ import java.util.List;
 
 /** {@code etcd gateway start}. */
 final class GatewayCommand implements ProxyProgram.Command {
-    private final Flags flags = new Flags(Flags.Style.PFLAG);
+    private final Flags flags = new Flags(FlagSyntax.RELAXED_PFLAG);
     private final Flag<String> listen =
             flags.string("listen-addr", "127.0.0.1:23790", "Address that clients connect to.");
     private final Flag<Duration> retryDelay =

@@ -10,6 +10,7 @@ import io.jarnetes.etcd.server.grpc.GrpcLimits;
 import io.jarnetes.etcd.server.http.HttpListener;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
+import io.jarnetes.text.flags.FlagSyntax;
 import io.netty.handler.ssl.SslContext;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -23,7 +24,7 @@ final class GrpcProxyCommand implements ProxyProgram.Command {
     private static final int LOOP_THREADS = 2;
     private static final String OWN = "127.0.0.1:23790";
 
-    private final Flags flags = new Flags(Flags.Style.PFLAG);
+    private final Flags flags = new Flags(FlagSyntax.RELAXED_PFLAG);
     private final Flag<String> listen =
             flags.string("listen-addr", OWN, "Address that clients connect to.");
     private final Flag<String> metricsListen =

@@ -3,11 +3,12 @@ package io.jarnetes.etcd.extras.proxy;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServiceManager;
-import io.jarnetes.base.flags.FlagException;
+import io.jarnetes.base.flags.FlagUsage;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.log.ZapLog;
 import io.jarnetes.etcd.server.config.BootException;
+import io.jarnetes.text.flags.FlagException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +76,10 @@ public final class ProxyProgram implements Program {
     }
 
     private static String usage(String word, Command command) {
-        return "Usage:\n  etcd " + word + " start [flags]\n\nFlags:\n" + command.flags().usage();
+        return "Usage:\n  etcd "
+                + word
+                + " start [flags]\n\nFlags:\n"
+                + FlagUsage.of(command.flags());
     }
 
     static void ready(Invocation invocation, Log log) {

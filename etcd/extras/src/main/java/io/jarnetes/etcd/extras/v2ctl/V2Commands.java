@@ -2,16 +2,16 @@ package io.jarnetes.etcd.extras.v2ctl;
 
 import io.jarnetes.base.SrvRecords;
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.base.flags.FlagException;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.etcd.ctl.client.ClientConfig.Login;
 import io.jarnetes.etcd.ctl.client.Security;
 import io.jarnetes.etcd.ctl.client.SrvEndpoints;
-import io.jarnetes.etcd.ctl.command.ArgumentParser;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.text.Bytes;
+import io.jarnetes.text.flags.FlagException;
+import io.jarnetes.text.flags.FlagSyntax;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ public final class V2Commands {
     private static final String DEFAULT_ENDPOINTS = "http://127.0.0.1:2379,http://127.0.0.1:4001";
 
     private final Host host;
-    private final Flags flags = new Flags(Flags.Style.PFLAG);
+    private final Flags flags = new Flags(FlagSyntax.PFLAG);
     private final Flag<String> output = word("output", "simple");
     private final Flag<String> endpoints = word("endpoints", "");
     private final Flag<String> endpoint = word("endpoint", "");
@@ -70,7 +70,7 @@ public final class V2Commands {
                 rest.remove(command.name());
                 command.declare(flags);
             }
-            List<String> words = ArgumentParser.parse(flags, doubled(rest));
+            List<String> words = flags.parse(doubled(rest));
             if (showVersion.get()) {
                 out().println("etcdctl version: " + host.version());
                 out().println("API version: 2");

@@ -2,6 +2,7 @@ package io.jarnetes.etcd.extras.v2http;
 
 import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.storage.v2store.V2Error;
+import io.jarnetes.text.GoStrconv;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -15,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  * in the query.
  */
 final class Form {
-    private static final Set<String> TRUE = Set.of("1", "t", "T", "true", "TRUE", "True");
-    private static final Set<String> FALSE = Set.of("0", "f", "F", "false", "FALSE", "False");
-
     private final Map<String, String> fields = new HashMap<>();
     private @Nullable String failure;
 
@@ -131,9 +129,9 @@ final class Form {
      */
     boolean flag(String name, String shown) {
         String text = has(name) ? text(name) : "false";
-        if (!TRUE.contains(text) && !FALSE.contains(text)) {
+        if (!GoStrconv.isBool(text)) {
             throw V2Error.INVALID_FIELD.because("invalid value for " + shown);
         }
-        return TRUE.contains(text);
+        return GoStrconv.isTrue(text);
     }
 }

@@ -4,6 +4,7 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.server.config.MemberOptions.Feature;
+import io.jarnetes.text.GoStrconv;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -118,14 +119,12 @@ public final class FeatureGates {
     }
 
     private static boolean isOn(String name, String word) {
-        return switch (word) {
-            case "1", "t", "T", "TRUE", "true", "True" -> true;
-            case "0", "f", "F", "FALSE", "false", "False" -> false;
-            default ->
-                    throw new IllegalArgumentException(
-                            "invalid value of %s=%s, err: strconv.ParseBool: parsing \"%s\": invalid syntax"
-                                    .formatted(name, word, word));
-        };
+        try {
+            return GoStrconv.parseBool(word);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException(
+                    "invalid value of %s=%s, err: %s".formatted(name, word, e.getMessage()), e);
+        }
     }
 
     /** The gate with this name, or all gates of a stage such as alpha. */

@@ -1,11 +1,11 @@
 package io.jarnetes.etcd.server.program;
 
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.base.flags.FlagException;
 import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.program.ConfigKeys.Key;
+import io.jarnetes.text.flags.FlagException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -16,6 +16,7 @@ import io.jarnetes.etcd.server.config.MemberOptions.KeepAlive;
 import io.jarnetes.etcd.server.config.MemberOptions.V2Api;
 import io.jarnetes.etcd.server.config.UrlFlag;
 import io.jarnetes.text.GoDuration;
+import io.jarnetes.text.GoStrconv;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -264,13 +265,9 @@ final class ConfigFromFlags {
 
     private static long number(String retention) {
         try {
-            return Long.parseLong(retention);
+            return GoStrconv.atoi(retention);
         } catch (NumberFormatException e) {
-            throw new BootException(
-                    "error parsing CompactionRetention: strconv.Atoi: parsing \""
-                            + retention
-                            + "\": invalid syntax",
-                    e);
+            throw new BootException("error parsing CompactionRetention: " + e.getMessage(), e);
         }
     }
 

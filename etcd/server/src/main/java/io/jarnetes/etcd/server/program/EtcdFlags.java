@@ -1,12 +1,13 @@
 package io.jarnetes.etcd.server.program;
 
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.base.flags.FlagException;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.server.config.FeatureGates;
 import io.jarnetes.etcd.server.config.UrlFlag;
+import io.jarnetes.text.flags.FlagException;
+import io.jarnetes.text.flags.FlagSyntax;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -41,7 +42,7 @@ final class EtcdFlags {
                     "write-only-drop-data",
                     "gone");
 
-    final Flags flags = new Flags(Flags.Style.GO);
+    final Flags flags = new Flags(FlagSyntax.GO);
     final Flag<Boolean> help = flags.bool("help", false, "Print this text.");
     final Flag<Boolean> h = flags.bool("h", false, "Print this text.");
     final Flag<Boolean> version = flags.bool("version", false, "Print the version and exit.");

@@ -4,8 +4,7 @@ import io.jarnetes.base.GoPlatform;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServiceManager;
-import io.jarnetes.base.flags.Flag;
-import io.jarnetes.base.flags.FlagException;
+import io.jarnetes.base.flags.FlagUsage;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.log.ZapLog;
 import io.jarnetes.etcd.server.EtcdServer;
@@ -14,6 +13,7 @@ import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.server.member.RemovedException;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
+import io.jarnetes.text.flags.FlagException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.Security;
@@ -115,7 +115,7 @@ public final class EtcdProgram implements Program {
 
         Flags:
         """
-                + flags.flags.usage(flags::isShown, Flag::usage);
+                + FlagUsage.of(flags.flags, flags::isShown);
     }
 
     private int configured(Invocation invocation, EtcdFlags given) throws Exception {

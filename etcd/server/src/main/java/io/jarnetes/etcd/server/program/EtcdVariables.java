@@ -1,10 +1,10 @@
 package io.jarnetes.etcd.server.program;
 
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.base.flags.FlagException;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.server.config.BootException;
+import io.jarnetes.text.flags.FlagException;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;

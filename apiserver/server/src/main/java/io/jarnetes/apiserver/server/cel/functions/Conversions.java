@@ -9,8 +9,8 @@ import io.jarnetes.apiserver.server.cel.values.Text;
 import io.jarnetes.apiserver.server.cel.values.TypeValue;
 import io.jarnetes.apiserver.server.cel.values.Types;
 import io.jarnetes.apiserver.server.cel.values.Uint;
-import io.jarnetes.base.flags.GoValues;
 import io.jarnetes.text.GoDuration;
+import io.jarnetes.text.GoStrconv;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -107,7 +107,7 @@ final class Conversions {
         }
         if (value instanceof String text) {
             try {
-                return GoValues.bool(text);
+                return GoStrconv.parseBool(text);
             } catch (IllegalArgumentException e) {
                 throw unfit(value, "bool");
             }

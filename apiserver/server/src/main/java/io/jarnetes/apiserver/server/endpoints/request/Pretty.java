@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.endpoints.request;
 
+import io.jarnetes.text.GoStrconv;
 import java.util.List;
 import java.util.Map;
 
@@ -15,8 +16,7 @@ public final class Pretty {
     public static boolean wanted(Map<String, List<String>> query, String userAgent) {
         List<String> asked = query.getOrDefault("pretty", List.of(""));
         if (!asked.getFirst().isEmpty()) {
-            // The texts that Go's strconv.ParseBool accepts as true.
-            return List.of("1", "t", "T", "true", "TRUE", "True").contains(asked.getFirst());
+            return GoStrconv.isTrue(asked.getFirst());
         }
         return userAgent.startsWith("curl")
                 || userAgent.startsWith("Wget")

@@ -5,7 +5,7 @@ import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.DeleteOptionsReader;
 import io.jarnetes.apiserver.server.registry.FieldValidation;
 import io.jarnetes.apiserver.server.registry.ListOptions;
-import io.jarnetes.text.GoQuote;
+import io.jarnetes.text.GoStrconv;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,11 +69,9 @@ public final class Query {
             return 0;
         }
         try {
-            return Long.parseLong(text);
+            return GoStrconv.parseInt(text, 10);
         } catch (NumberFormatException e) {
-            String why = text.matches("[-+]?[0-9]+") ? "value out of range" : "invalid syntax";
-            throw ApiException.badRequest(
-                    "strconv.ParseInt: parsing " + GoQuote.of(text) + ": " + why);
+            throw ApiException.badRequest(String.valueOf(e.getMessage()));
         }
     }
 

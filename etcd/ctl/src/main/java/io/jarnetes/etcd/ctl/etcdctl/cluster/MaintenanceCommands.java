@@ -11,7 +11,6 @@ import io.jarnetes.etcd.ctl.etcdctl.session.Display;
 import io.jarnetes.etcd.ctl.etcdctl.session.Fields;
 import io.jarnetes.etcd.ctl.etcdctl.session.Methods;
 import io.jarnetes.etcd.ctl.etcdctl.session.Numbers;
-import io.jarnetes.etcd.ctl.etcdctl.session.Numbers.NumberException;
 import io.jarnetes.etcd.ctl.etcdctl.session.Reply;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
@@ -58,7 +57,7 @@ public final class MaintenanceCommands {
             long revision;
             try {
                 revision = Numbers.signed(args.getFirst(), 10);
-            } catch (NumberException e) {
+            } catch (NumberFormatException e) {
                 throw new ExitException(ExitException.ERROR, "" + e.getMessage(), e);
             }
             session.ask(
@@ -232,7 +231,7 @@ public final class MaintenanceCommands {
             long target;
             try {
                 target = Numbers.unsigned(args.getFirst(), 16);
-            } catch (NumberException e) {
+            } catch (NumberFormatException e) {
                 throw Session.badArguments("" + e.getMessage());
             }
             Deadline deadline = session.deadline();

@@ -11,7 +11,6 @@ import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.etcdctl.session.Display;
 import io.jarnetes.etcd.ctl.etcdctl.session.Methods;
 import io.jarnetes.etcd.ctl.etcdctl.session.Numbers;
-import io.jarnetes.etcd.ctl.etcdctl.session.Numbers.NumberException;
 import io.jarnetes.etcd.ctl.etcdctl.session.Reply;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
@@ -72,7 +71,7 @@ public final class LeaseCommands {
                         LeaseGrantRequest.newBuilder()
                                 .setTTL(Numbers.signed(args.getFirst(), 10))
                                 .build();
-            } catch (NumberException e) {
+            } catch (NumberFormatException e) {
                 throw Session.badArguments("bad TTL (" + e.getMessage() + ")");
             }
             session.show(

@@ -2,7 +2,6 @@ package io.jarnetes.etcd.ctl.etcdctl.keys;
 
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.etcdctl.session.Numbers;
-import io.jarnetes.etcd.ctl.etcdctl.session.Numbers.NumberException;
 import io.jarnetes.etcd.ctl.text.Bytes;
 import io.jarnetes.etcd.proto.etcdserverpb.Compare;
 import io.jarnetes.etcd.proto.etcdserverpb.Compare.CompareResult;
@@ -101,7 +100,7 @@ final class Comparison {
                                         + target
                                         + ")");
             }
-        } catch (NumberException e) {
+        } catch (NumberFormatException e) {
             throw wrong("invalid txn compare request: " + line);
         }
         return compare.setResult(result()).build();

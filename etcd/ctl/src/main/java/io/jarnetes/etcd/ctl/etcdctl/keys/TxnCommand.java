@@ -1,10 +1,8 @@
 package io.jarnetes.etcd.ctl.etcdctl.keys;
 
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.base.flags.FlagException;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.etcd.ctl.client.Method;
-import io.jarnetes.etcd.ctl.command.ArgumentParser;
 import io.jarnetes.etcd.ctl.command.Command;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
@@ -14,6 +12,8 @@ import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.proto.etcdserverpb.RequestOp;
 import io.jarnetes.etcd.proto.etcdserverpb.TxnRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.TxnResponse;
+import io.jarnetes.text.flags.FlagException;
+import io.jarnetes.text.flags.FlagSyntax;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -94,22 +94,21 @@ public final class TxnCommand {
                     ExitException.INVALID_INPUT, "invalid txn compare request: " + line);
         }
         RequestOp.Builder operation = RequestOp.newBuilder();
-        Flags flags = new Flags(Flags.Style.PFLAG);
+        Flags flags = new Flags(FlagSyntax.PFLAG);
         List<String> rest = words.subList(1, words.size());
         try {
             switch (words.getFirst()) {
                 case "get", "g", "ge" -> {
                     GetCommand get = new GetCommand(flags, tool.at37());
-                    operation.setRequestRange(get.request(ArgumentParser.parse(flags, rest)));
+                    operation.setRequestRange(get.request(flags.parse(rest)));
                 }
                 case "put", "p", "pu" -> {
                     PutCommand put = new PutCommand(flags);
-                    operation.setRequestPut(put.request(tool, ArgumentParser.parse(flags, rest)));
+                    operation.setRequestPut(put.request(tool, flags.parse(rest)));
                 }
                 case "del", "d", "de" -> {
                     DelCommand del = new DelCommand(flags);
-                    operation.setRequestDeleteRange(
-                            del.request(tool, ArgumentParser.parse(flags, rest)));
+                    operation.setRequestDeleteRange(del.request(tool, flags.parse(rest)));
                 }
                 default -> throw invalid(line);
             }

@@ -1,11 +1,9 @@
 package io.jarnetes.etcd.ctl.etcdctl.keys;
 
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.base.flags.FlagException;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.etcd.ctl.client.Client;
 import io.jarnetes.etcd.ctl.client.Watch;
-import io.jarnetes.etcd.ctl.command.ArgumentParser;
 import io.jarnetes.etcd.ctl.command.Command;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.etcdctl.session.KeyRange;
@@ -14,6 +12,8 @@ import io.jarnetes.etcd.ctl.etcdctl.session.Terminal;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchCreateRequest;
 import io.jarnetes.text.GoQuote;
+import io.jarnetes.text.flags.FlagException;
+import io.jarnetes.text.flags.FlagSyntax;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -142,11 +142,11 @@ public final class WatchCommand {
     }
 
     private void start(Client client, Queue<Watch> watches, String line, List<String> words) {
-        Flags flags = new Flags(Flags.Style.PFLAG);
+        Flags flags = new Flags(FlagSyntax.PFLAG);
         Options own = Options.declare(flags);
         WatchArguments arguments;
         try {
-            arguments = WatchArguments.of(words, ArgumentParser.parse(flags, words), tool.env());
+            arguments = WatchArguments.of(words, flags.parse(words), tool.env());
         } catch (FlagException e) {
             throw Session.badArguments("" + e.getMessage());
         }

@@ -1,12 +1,12 @@
 package io.jarnetes.etcd.ctl.etcdctl.session;
 
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.base.flags.FlagException;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.log.ZapLog;
 import io.jarnetes.etcd.ctl.command.Command;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.text.Bytes;
+import io.jarnetes.text.flags.FlagException;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;

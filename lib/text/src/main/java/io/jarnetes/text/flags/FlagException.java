@@ -1,4 +1,4 @@
-package io.jarnetes.base.flags;
+package io.jarnetes.text.flags;
 
 /** A command line that can't be taken; the message is upstream's. */
 public final class FlagException extends Exception {
