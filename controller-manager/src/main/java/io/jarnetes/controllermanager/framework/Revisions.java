@@ -4,6 +4,7 @@ import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.informers.Informer;
+import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
@@ -95,11 +96,14 @@ public final class Revisions {
                 collisions);
     }
 
-    /** The patch that a rollback applies to the owner. */
+    /**
+     * The patch that a rollback applies to the owner. Upstream's controller compares it with its
+     * own byte for byte, so the order of its keys matters.
+     */
     private static ObjectNode data(RevisionedWorkload owner) {
         ObjectNode template = (ObjectNode) owner.template().deepCopy();
         template.put("$patch", "replace");
-        return plain(Json.of("spec", Json.of("template", template)));
+        return (ObjectNode) GoJson.sorted(plain(Json.of("spec", Json.of("template", template))));
     }
 
     /** Older programs write a missing time as null. */

@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
@@ -16,10 +17,13 @@ import tools.jackson.core.io.SerializedString;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes trees byte for byte as Go's encoding/json does: {@code <>&} escaped, floats Go's way. */
 public final class GoJson {
-    private static final JsonFactory FACTORY =
+    static final JsonFactory FACTORY =
             Nesting.factory()
                     .characterEscapes(new Escapes())
                     .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
@@ -37,6 +41,38 @@ public final class GoJson {
     /** Compact JSON. */
     public static byte[] compact(JsonNode tree) {
         return write(tree).toByteArray();
+    }
+
+    /** A copy as it comes out of Go's untyped maps: keys are sorted, and fractions are doubles. */
+    public static JsonNode sorted(JsonNode node) {
+        if (node instanceof ObjectNode object) {
+            ObjectNode copy = JsonNodeFactory.instance.objectNode();
+            String last = "";
+            boolean ordered = true;
+            for (Map.Entry<String, JsonNode> each : object.properties()) {
+                copy.set(each.getKey(), sorted(each.getValue()));
+                ordered &= last.compareTo(each.getKey()) <= 0;
+                last = each.getKey();
+            }
+            return ordered ? copy : reordered(copy);
+        }
+        if (node instanceof ArrayNode array) {
+            ArrayNode copy = JsonNodeFactory.instance.arrayNode();
+            array.forEach(item -> copy.add(sorted(item)));
+            return copy;
+        }
+        if (node.isBigDecimal()) {
+            return JsonNodeFactory.instance.numberNode(node.doubleValue());
+        }
+        return node;
+    }
+
+    private static ObjectNode reordered(ObjectNode object) {
+        Map<String, JsonNode> fields = new TreeMap<>();
+        object.properties().forEach(each -> fields.put(each.getKey(), each.getValue()));
+        ObjectNode copy = JsonNodeFactory.instance.objectNode();
+        fields.forEach(copy::set);
+        return copy;
     }
 
     /** The lines that {@code json.MarshalIndent} writes. */

@@ -1,6 +1,5 @@
 package io.jarnetes.kubemodel;
 
-import io.jarnetes.base.yaml.Nesting;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -9,11 +8,13 @@ import tools.jackson.databind.node.ObjectNode;
 /** Makes trees of JSON text and of Java's values, and text of trees. */
 public final class Json {
 
-    private static final JsonMapper MAPPER = JsonMapper.builder(Nesting.factory().build()).build();
+    private static final JsonMapper MAPPER = JsonMapper.builder(GoJson.FACTORY).build();
 
     private Json() {}
 
     /**
+     * Reads one object.
+     *
      * @throws IllegalArgumentException if the text isn't a JSON object
      */
     public static ObjectNode parse(byte[] text) {
@@ -25,6 +26,8 @@ public final class Json {
     }
 
     /**
+     * Reads one object.
+     *
      * @throws IllegalArgumentException if the text isn't a JSON object
      */
     public static ObjectNode parse(String text) {
@@ -42,6 +45,7 @@ public final class Json {
         throw new IllegalArgumentException("not a JSON object (" + length + " bytes)");
     }
 
+    /** Escapes as Go does, because upstream's API server keeps embedded JSON as it was sent. */
     public static byte[] bytes(JsonNode tree) {
         return MAPPER.writeValueAsBytes(tree);
     }

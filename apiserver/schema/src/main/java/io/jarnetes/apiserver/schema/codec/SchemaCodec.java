@@ -10,10 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -202,45 +200,14 @@ final class SchemaCodec implements TreeCodec {
     /** Custom resources keep every field; their keys are sorted, as Go's maps are. */
     private ObjectNode custom(ObjectNode object, Converter converter, Problems problems)
             throws DecodeException {
-        ObjectNode sorted = (ObjectNode) sorted(object);
+        ObjectNode sorted = (ObjectNode) GoJson.sorted(object);
         if (sorted.get("metadata") instanceof ObjectNode metadata) {
             problems.enter("metadata");
             ObjectNode typed = converter.struct(schema.require(OBJECT_META), metadata);
             problems.leave();
-            sorted.set("metadata", sorted(typed));
+            sorted.set("metadata", GoJson.sorted(typed));
         }
         return sorted;
-    }
-
-    private static JsonNode sorted(JsonNode node) {
-        if (node instanceof ObjectNode object) {
-            ObjectNode copy = JsonNodeFactory.instance.objectNode();
-            String last = "";
-            boolean ordered = true;
-            for (Map.Entry<String, JsonNode> each : object.properties()) {
-                copy.set(each.getKey(), sorted(each.getValue()));
-                ordered &= last.compareTo(each.getKey()) <= 0;
-                last = each.getKey();
-            }
-            return ordered ? copy : reordered(copy);
-        }
-        if (node instanceof ArrayNode array) {
-            ArrayNode copy = JsonNodeFactory.instance.arrayNode();
-            array.forEach(item -> copy.add(sorted(item)));
-            return copy;
-        }
-        if (node.isBigDecimal()) {
-            return JsonNodeFactory.instance.numberNode(node.doubleValue());
-        }
-        return node;
-    }
-
-    private static ObjectNode reordered(ObjectNode object) {
-        Map<String, JsonNode> fields = new TreeMap<>();
-        object.properties().forEach(each -> fields.put(each.getKey(), each.getValue()));
-        ObjectNode copy = JsonNodeFactory.instance.objectNode();
-        fields.forEach(copy::set);
-        return copy;
     }
 
     @Override
