@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Every command of a text is either run or listed with a reason, and docs/CONTAINERS.md has the
+ * Every command of a text is either run or listed with a reason, and the README beside it has the
  * right numbers.
  */
 class SeedsTableTest {
@@ -35,7 +35,7 @@ class SeedsTableTest {
         assertThat(numbers)
                 .containsExactlyInAnyOrderElementsOf(
                         IntStream.rangeClosed(1, commands).boxed().toList());
-        assertThat(Files.readAllLines(Path.of("..", "docs", "CONTAINERS.md")))
+        assertThat(Files.readAllLines(Path.of("src/test/testdata/seeds/README.md")))
                 .anySatisfy(line ->
                         assertThat(line)
                                 .startsWith("| `" + name + "`")
