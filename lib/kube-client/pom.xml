@@ -25,6 +25,10 @@
       <artifactId>pki</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.jarnetes</groupId>
+      <artifactId>net</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http2</artifactId>
     </dependency>

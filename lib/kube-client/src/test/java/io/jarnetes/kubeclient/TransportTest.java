@@ -218,6 +218,16 @@ class TransportTest {
     }
 
     @Test
+    void aTokenWithALineBreakFailsItsRequest() throws Exception {
+        try (Http2Server server = new Http2Server(100);
+                Transport transport = new Transport(server.url(), server.clientTls(), CONNECT)) {
+            ClientRequest request = ClientRequest.get("/echo", Map.of("Authorization", "a\nb"));
+            assertThatThrownBy(() -> await(transport.send(request)))
+                    .hasMessageEndingWith("invalid header field value for \"Authorization\"");
+        }
+    }
+
+    @Test
     void aCertificateOfAnotherAuthorityIsRejected() throws Exception {
         try (Http2Server server = new Http2Server(100);
                 Http2Server other = new Http2Server(100);

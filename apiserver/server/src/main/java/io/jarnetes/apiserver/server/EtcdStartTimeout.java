@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server;
 
 import io.jarnetes.base.Watchdog;
+import io.jarnetes.net.Urls;
+import io.jarnetes.net.dial.SocketDialer;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +20,7 @@ final class EtcdStartTimeout {
 
     private static final Duration WITHOUT_LISTENER = Duration.ofMinutes(1);
     private static final Duration LONGEST = Duration.ofMinutes(10);
-    private static final int CONNECT_MILLIS = 5_000;
+    private static final Duration DIAL_LIMIT = Duration.ofSeconds(5);
 
     private final List<String> endpoints;
     private final InstantSource clock;
@@ -58,9 +58,9 @@ final class EtcdStartTimeout {
     }
 
     private static boolean listens(String endpoint) {
-        try (Socket socket = new Socket()) {
+        try {
             URI url = URI.create(endpoint.contains("://") ? endpoint : "http://" + endpoint);
-            socket.connect(new InetSocketAddress(url.getHost(), url.getPort()), CONNECT_MILLIS);
+            SocketDialer.tcp(Urls.host(url), Urls.port(url), DIAL_LIMIT).close();
             return true;
         } catch (IOException | IllegalArgumentException e) {
             return false;

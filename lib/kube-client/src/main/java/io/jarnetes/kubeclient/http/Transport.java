@@ -1,14 +1,12 @@
 package io.jarnetes.kubeclient.http;
 
-import io.jarnetes.base.NettyTransport;
 import io.jarnetes.base.tls.Tls;
-import io.netty.bootstrap.Bootstrap;
+import io.jarnetes.net.HeaderRules;
+import io.jarnetes.net.Urls;
+import io.jarnetes.net.dial.ChannelDialer;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.ssl.ApplicationProtocolNames;
@@ -41,12 +39,16 @@ public final class Transport implements AutoCloseable {
     private final Supplier<@Nullable SslContext> tls;
     private final ClientLoop shared;
     private final EventLoop loop;
-    private final Bootstrap bootstrap;
+    private final ChannelDialer dialer;
 
     // Used only on the event loop:
     private final List<PooledConnection> connections = new ArrayList<>();
     private final Deque<Waiting> waiting = new ArrayDeque<>();
+    private @Nullable CompletableFuture<Channel> dialling;
+
+    /** Connected, but not ready for requests yet. */
     private @Nullable Channel dialled;
+
     private @Nullable SslContext newest;
     private boolean closed;
 
@@ -73,30 +75,14 @@ public final class Transport implements AutoCloseable {
             Supplier<@Nullable SslContext> tls,
             ClientLoop shared) {
         URI url = URI.create(server);
-        boolean secure = "https".equals(url.getScheme());
-        String name = String.valueOf(url.getHost());
-        this.host = name.startsWith("[") ? name.substring(1, name.length() - 1) : name;
-        this.port = url.getPort() >= 0 ? url.getPort() : secure ? 443 : 80;
-        this.authority = url.getRawAuthority();
+        this.host = Urls.host(url);
+        this.port = Urls.portOrDefault(url);
+        this.authority = Urls.authority(url);
         this.base = url.getRawPath() == null ? "" : url.getRawPath();
-        this.tls = secure ? tls : () -> null;
+        this.tls = Urls.isHttps(url) ? tls : () -> null;
         this.shared = shared;
         this.loop = shared.acquire();
-        this.bootstrap =
-                new Bootstrap()
-                        .group(loop)
-                        .channel(NettyTransport.clientChannel(loop))
-                        .option(ChannelOption.TCP_NODELAY, true)
-                        .option(
-                                ChannelOption.CONNECT_TIMEOUT_MILLIS,
-                                Math.toIntExact(connectLimit.toMillis()))
-                        .handler(
-                                new ChannelInitializer<Channel>() {
-                                    @Override
-                                    protected void initChannel(Channel channel) {
-                                        initialize(channel);
-                                    }
-                                });
+        this.dialer = new ChannelDialer(loop, connectLimit);
     }
 
     /** Sends a request and returns the whole response. Cancelling the future ends the request. */
@@ -118,11 +104,19 @@ public final class Transport implements AutoCloseable {
 
     private void enqueue(Waiting request) {
         try {
+            if (authority.isEmpty()) {
+                throw new IOException("http: no Host in request URL");
+            }
+            ClientRequest sent = request.request;
+            HeaderRules.checkRequest(
+                    sent.method(), authority, sent.path(), sent.headers().entrySet());
             loop.execute(() -> {
                 waiting.add(request);
                 followCredentials();
                 proceed();
             });
+        } catch (IOException e) {
+            request.exchange.fail(e);
         } catch (RejectedExecutionException e) {
             request.exchange.fail(new IOException("the client is closed"));
         }
@@ -190,24 +184,26 @@ public final class Transport implements AutoCloseable {
     }
 
     private void connect() {
-        if (dialled != null || closed) {
+        if (dialling != null || dialled != null || closed) {
             return;
         }
-        ChannelFuture future = bootstrap.connect(host, port);
-        Channel channel = future.channel();
-        dialled = channel;
-        future.addListener(done -> {
-            if (!done.isSuccess()) {
-                refuse(channel, done.cause());
+        dialling = dialer.dial(host, port, this::initialize);
+        dialling.whenComplete((channel, failure) -> {
+            if (failure != null) {
+                dialling = null;
+                refuse(failure);
             }
         });
     }
 
-    /** All waiting requests were waiting for this connection. */
     private void refuse(Channel channel, Throwable why) {
-        if (dialled != channel) {
-            return;
+        if (dialled == channel) {
+            refuse(why);
         }
+    }
+
+    /** All waiting requests were waiting for the connection that has failed. */
+    private void refuse(Throwable why) {
         dialled = null;
         IOException cause = PooledConnection.failure(why);
         List<Waiting> refused = List.copyOf(waiting);
@@ -216,18 +212,12 @@ public final class Transport implements AutoCloseable {
     }
 
     private void initialize(Channel channel) {
+        dialling = null;
+        dialled = channel;
         channel.pipeline().addLast(new Lost());
         SslContext context = newest;
         if (context == null) {
-            channel.pipeline()
-                    .addLast(
-                            new ChannelInboundHandlerAdapter() {
-                                @Override
-                                public void channelActive(ChannelHandlerContext context) {
-                                    context.pipeline().remove(this);
-                                    http1(channel);
-                                }
-                            });
+            http1(channel);
             return;
         }
         SslHandler handler = context.newHandler(channel.alloc(), host, port);
@@ -297,6 +287,9 @@ public final class Transport implements AutoCloseable {
                 IOException cause = new IOException("the client is closed");
                 List.copyOf(connections).forEach(each -> each.end(cause));
                 proceed();
+                if (dialling != null) {
+                    dialling.cancel(false);
+                }
                 if (dialled != null) {
                     dialled.close();
                 }

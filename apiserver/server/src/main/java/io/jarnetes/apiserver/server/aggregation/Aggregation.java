@@ -9,13 +9,13 @@ import io.jarnetes.apiserver.server.endpoints.request.ApiHandler;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.informers.Informer;
 import io.jarnetes.apiserver.server.registry.Registry;
-import io.jarnetes.apiserver.server.remote.RemoteServer;
 import io.jarnetes.apiserver.server.reviews.ServiceRoute;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.tls.SocketTls;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.net.client.RemoteServer;
 import io.jarnetes.text.pem.Pem;
 import io.jarnetes.text.pem.TlsException;
 import jakarta.inject.Inject;
@@ -76,14 +76,13 @@ public final class Aggregation implements Informer.Sink, AutoCloseable {
 
     /** Forwards requests for other servers' groups, and gives all others to {@code own}. */
     public ApiHandler before(ApiHandler own) {
-        Proxy proxy = new Proxy();
         return (request, response) -> {
             RemoteApi api = apis.isEmpty() ? null : find(request).orElse(null);
             boolean document = !request.info().isResourceRequest();
             if (api == null || api.simulated() && document) {
                 own.handle(request, response);
             } else {
-                proxy.handle(api, request, response);
+                AggregatedRequests.forward(api, request, response);
             }
         };
     }

@@ -9,12 +9,12 @@ import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;
-import io.jarnetes.apiserver.server.remote.RemoteAnswer;
-import io.jarnetes.apiserver.server.remote.RemoteRequest;
 import io.jarnetes.apiserver.server.reviews.SimulatedServerException;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.net.client.RemoteRequest;
+import io.jarnetes.net.client.RemoteResponse;
 import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.time.Duration;
@@ -211,7 +211,7 @@ final class AvailabilityChecks implements AutoCloseable {
         List<Map.Entry<String, String>> headers = new ArrayList<>(FrontProxy.headers(AGGREGATOR));
         headers.add(Map.entry("Accept", "application/json"));
         RemoteRequest request = new RemoteRequest("GET", api.path(), headers, new byte[0], true);
-        try (RemoteAnswer answer = api.server().send(request, PATIENCE)) {
+        try (RemoteResponse answer = api.server().send(request, PATIENCE)) {
             if (answer.status() < 200 || answer.status() >= 300) {
                 return Finding.bad(
                         "FailedDiscoveryCheck",
@@ -252,7 +252,7 @@ final class AvailabilityChecks implements AutoCloseable {
         RemoteRequest request = new RemoteRequest("GET", "/openapi/v3", headers, new byte[0], true);
         String path = api.path().substring(1);
         String url = "";
-        try (RemoteAnswer answer = api.server().send(request, PATIENCE)) {
+        try (RemoteResponse answer = api.server().send(request, PATIENCE)) {
             if (answer.status() == 200) {
                 JsonNode index = MAPPER.readTree(answer.read(MAX_BYTES));
                 url = Trees.text(index, "paths", path, "serverRelativeURL");

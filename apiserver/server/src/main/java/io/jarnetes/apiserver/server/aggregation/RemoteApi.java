@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.aggregation;
 
 import io.jarnetes.apiserver.schema.GroupVersion;
-import io.jarnetes.apiserver.server.remote.RemoteServer;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.net.client.RemoteServer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -8,11 +8,12 @@ import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.storage.Listing;
 import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.net.Urls;
+import io.jarnetes.net.dial.SocketDialer;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ComponentStatuses implements Store {
 
     private static final GroupResource RESOURCE = new GroupResource("", "componentstatuses");
-    private static final int PATIENCE_MILLIS = 1_000;
+    private static final Duration DIAL_LIMIT = Duration.ofSeconds(1);
 
     private final Map<String, Supplier<Optional<String>>> checks = new LinkedHashMap<>();
 
@@ -42,18 +43,13 @@ public final class ComponentStatuses implements Store {
     }
 
     private static Optional<String> refusal(int port) {
-        InetAddress here = InetAddress.getLoopbackAddress();
-        String address = here.getHostAddress() + ":" + port;
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(here, port), PATIENCE_MILLIS);
+        String here = InetAddress.getLoopbackAddress().getHostAddress();
+        try {
+            SocketDialer.tcp(here, port, DIAL_LIMIT).close();
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of(
-                    "Get \"https://"
-                            + address
-                            + "/healthz\": dial tcp "
-                            + address
-                            + ": connect: connection refused");
+                    "Get \"https://" + Urls.hostPort(here, port) + "/healthz\": " + e.getMessage());
         }
     }
 

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.http;
 
-import io.jarnetes.apiserver.server.endpoints.request.ResponseClosedException;
+import io.jarnetes.net.server.ResponseClosedException;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;

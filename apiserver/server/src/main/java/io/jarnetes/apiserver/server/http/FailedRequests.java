@@ -1,11 +1,11 @@
 package io.jarnetes.apiserver.server.http;
 
 import io.jarnetes.apiserver.server.endpoints.request.Pretty;
-import io.jarnetes.apiserver.server.endpoints.request.ResponseClosedException;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.http.answers.Answers;
 import io.jarnetes.apiserver.server.http.answers.StatusEncoder;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.net.server.ResponseClosedException;
 import java.util.List;
 import java.util.Map;
 

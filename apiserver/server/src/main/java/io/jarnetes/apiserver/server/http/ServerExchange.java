@@ -1,8 +1,9 @@
 package io.jarnetes.apiserver.server.http;
 
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
-import io.jarnetes.apiserver.server.endpoints.request.ResponseClosedException;
 import io.jarnetes.apiserver.server.errors.ApiStatus;
+import io.jarnetes.net.server.ResponseClosedException;
+import io.jarnetes.net.server.Tunnel;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
@@ -202,7 +203,7 @@ final class ServerExchange implements ApiResponse {
         }
         status = HttpResponseStatus.SWITCHING_PROTOCOLS.code();
         ended = true;
-        Tunnel.run(channel, headers, in, out, this::awaitWritable);
+        Tunnel.run(channel, headers, in, out);
     }
 
     private static String contentType(List<Map.Entry<String, String>> headers) {

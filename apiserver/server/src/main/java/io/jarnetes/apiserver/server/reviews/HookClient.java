@@ -4,10 +4,10 @@ import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.codec.DecodeException;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
-import io.jarnetes.apiserver.server.remote.RemoteAnswer;
-import io.jarnetes.apiserver.server.remote.RemoteRequest;
-import io.jarnetes.apiserver.server.remote.RemoteServer;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.net.client.RemoteRequest;
+import io.jarnetes.net.client.RemoteResponse;
+import io.jarnetes.net.client.RemoteServer;
 import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -68,7 +68,7 @@ public final class HookClient {
     public ObjectNode ask(GroupVersionKind kind, byte[] review, Duration time)
             throws HookException {
         String target = path + "?timeout=" + time.toSeconds() + "s";
-        try (RemoteAnswer answer =
+        try (RemoteResponse answer =
                 server.send(new RemoteRequest("POST", target, headers, review, true), time)) {
             byte[] body = answer.read(MAX_ANSWER_BYTES);
             return read(answer, body, kind);
@@ -78,7 +78,7 @@ public final class HookClient {
         }
     }
 
-    private ObjectNode read(RemoteAnswer answer, byte[] body, GroupVersionKind kind)
+    private ObjectNode read(RemoteResponse answer, byte[] body, GroupVersionKind kind)
             throws HookException {
         int code = answer.status();
         if (code < 200 || code > 206) {

@@ -3,10 +3,11 @@ package io.jarnetes.apiserver.server.reviews;
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.admission.Listers;
-import io.jarnetes.apiserver.server.remote.RemoteServer;
 import io.jarnetes.base.tls.SocketTls;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.net.Urls;
+import io.jarnetes.net.client.RemoteServer;
 import io.jarnetes.text.pem.Pem;
 import io.jarnetes.text.pem.TlsException;
 import jakarta.inject.Inject;
@@ -73,7 +74,7 @@ public final class HookClients implements AutoCloseable {
         HookClient made;
         try {
             made = config.path("service").isObject() ? service(config) : url(config);
-        } catch (IOException | TlsException e) {
+        } catch (IOException | TlsException | IllegalArgumentException e) {
             throw new HookException(String.valueOf(e.getMessage()), e);
         }
         clients.put(key, made);
@@ -108,19 +109,16 @@ public final class HookClients implements AutoCloseable {
         } catch (URISyntaxException e) {
             throw new IOException("Unparsable URL: " + e.getMessage(), e);
         }
-        String host = url.getHost();
-        if (host == null) {
+        if (Urls.authority(url).isEmpty()) {
             throw new IOException("webhook configuration must have either service or URL");
         }
-        int port = url.getPort() < 0 ? HTTPS : url.getPort();
-        String bare = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
         return client(
                 config,
-                url.getRawAuthority(),
-                bare,
-                port,
+                Urls.authority(url),
+                Urls.host(url),
+                Urls.portOrDefault(url),
                 url.getRawPath(),
-                RemoteServer.to(bare, port));
+                RemoteServer.to(url));
     }
 
     private HookClient client(

@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.reviews;
 
 import io.jarnetes.apiserver.server.admission.Listers;
-import io.jarnetes.apiserver.server.remote.RemoteServer;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.net.client.RemoteServer;
 import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,7 +29,7 @@ public record ServiceRoute(
     private record Endpoint(String address, int port, String node) {}
 
     @Override
-    public InetSocketAddress find() throws IOException {
+    public List<InetSocketAddress> find() throws IOException {
         ObjectNode service =
                 listers.get("", "services", namespace, name)
                         .orElseThrow(() ->
@@ -54,7 +54,7 @@ public record ServiceRoute(
                     "the pods of service " + GoQuote.of(name) + " are simulated and run no server");
         }
         Endpoint chosen = real.get(random.nextInt(real.size()));
-        return new InetSocketAddress(InetAddress.ofLiteral(chosen.address), chosen.port);
+        return List.of(new InetSocketAddress(InetAddress.ofLiteral(chosen.address), chosen.port));
     }
 
     private String portName(ObjectNode service) throws IOException {

@@ -1,9 +1,10 @@
 package io.jarnetes.apiserver.server.webhook;
 
-import io.jarnetes.apiserver.server.remote.RemoteAnswer;
-import io.jarnetes.apiserver.server.remote.RemoteRequest;
-import io.jarnetes.apiserver.server.remote.RemoteServer;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.net.Urls;
+import io.jarnetes.net.client.RemoteRequest;
+import io.jarnetes.net.client.RemoteResponse;
+import io.jarnetes.net.client.RemoteServer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -56,19 +57,15 @@ public final class KubeconfigServer implements AutoCloseable {
             throws IOException {
         Kubeconfig config = Kubeconfig.read(kubeconfig);
         URI at = URI.create(config.server());
-        String host = at.getHost().replaceAll("[\\[\\]]", "");
-        boolean secure = at.getScheme().equals("https");
-        int port = at.getPort() < 0 ? (secure ? 443 : 80) : at.getPort();
         this.server =
                 new RemoteServer(
-                        at.getRawAuthority(),
-                        config.name().isEmpty() ? host : config.name(),
-                        RemoteServer.to(host, port),
-                        secure ? config.tls() : null);
-        String path = at.getRawPath().isEmpty() ? "/" : at.getRawPath();
-        String query = at.getRawQuery() == null ? "?" : "?" + at.getRawQuery() + "&";
-        this.target = path + query + "timeout=" + timeout.toSeconds() + "s";
-        this.url = at.getScheme() + "://" + at.getRawAuthority() + target;
+                        Urls.authority(at),
+                        config.name().isEmpty() ? Urls.host(at) : config.name(),
+                        RemoteServer.to(at),
+                        Urls.isHttps(at) ? config.tls() : null);
+        String separator = at.getRawQuery() == null ? "?" : "&";
+        this.target = Urls.target(at) + separator + "timeout=" + timeout.toSeconds() + "s";
+        this.url = at.getScheme() + "://" + Urls.authority(at) + target;
         this.timeout = timeout;
         this.backoff = backoff;
         headers.add(Map.entry("Accept", "application/json, */*"));
@@ -114,7 +111,7 @@ public final class KubeconfigServer implements AutoCloseable {
         int status;
         boolean later;
         String text;
-        try (RemoteAnswer answer = server.send(request, timeout)) {
+        try (RemoteResponse answer = server.send(request, timeout)) {
             status = answer.status();
             later = !answer.header("Retry-After").isEmpty();
             text = new String(answer.read(MAX_BYTES), StandardCharsets.UTF_8);

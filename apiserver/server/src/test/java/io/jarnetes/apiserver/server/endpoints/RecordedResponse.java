@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.endpoints;
 
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
-import io.jarnetes.apiserver.server.endpoints.request.ResponseClosedException;
+import io.jarnetes.net.server.ResponseClosedException;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,33 +1,24 @@
 package io.jarnetes.etcd.client.grpc;
 
-import io.jarnetes.base.NettyTransport;
 import io.jarnetes.base.tls.Tls;
-import io.netty.bootstrap.Bootstrap;
+import io.jarnetes.net.dial.ChannelDialer;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.ssl.SslContext;
-import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Opens the connections of one client, and closes them all at its end. */
 final class Dialer {
-    /** How long one address may take to accept us and send its settings, like in Go's gRPC. */
+    /** How long a member may take to accept us and send its settings, like in Go's gRPC. */
     private static final int TIMEOUT_SECONDS = 20;
 
     private final EventLoop loop;
@@ -45,48 +36,25 @@ final class Dialer {
         this.channels = new DefaultChannelGroup(loop, true);
     }
 
-    /** The future fails with the reason of the last address that was tried. */
     Future<Connection> dial(Address member) {
         Promise<Connection> result = loop.newPromise();
-        InetAddress literal = NetUtil.createInetAddressFromIpAddressString(member.host());
-        if (literal == null) {
-            // A lookup can block for seconds, while the loop has the other members' calls to carry.
-            Thread.ofPlatform().daemon().name("etcd-lookup").start(() -> lookUp(member, result));
-        } else {
-            loop.execute(() -> connect(member, List.of(literal), result));
-        }
+        loop.execute(() -> connect(member, result));
         return result;
     }
 
-    private void lookUp(Address member, Promise<Connection> result) {
-        Runnable next;
-        try {
-            List<InetAddress> addresses = List.of(InetAddress.getAllByName(member.host()));
-            next = () -> connect(member, addresses, result);
-        } catch (UnknownHostException | RuntimeException e) {
-            next = () -> result.tryFailure(e);
-        }
-        try {
-            loop.execute(next);
-        } catch (RejectedExecutionException e) {
-            // The loop has ended during the lookup, so nobody waits for the result. Failing it
-            // would only make Netty log that it can't call the listeners.
-            return;
-        }
-    }
-
-    private void connect(Address member, List<InetAddress> addresses, Promise<Connection> result) {
+    private void connect(Address member, Promise<Connection> result) {
         Promise<Connection> greeted = loop.newPromise();
-        ChannelFuture connected =
-                new Bootstrap()
-                        .group(loop)
-                        .channel(NettyTransport.clientChannel(loop))
-                        .option(ChannelOption.SO_KEEPALIVE, true)
-                        .handler(initializer(member, greeted))
-                        .connect(addresses.getFirst(), member.port());
-        connected.addListener(done -> {
-            if (!done.isSuccess()) {
-                greeted.tryFailure(done.cause());
+        CompletableFuture<Channel> connected =
+                new ChannelDialer(loop, Duration.ofSeconds(TIMEOUT_SECONDS))
+                        .dial(
+                                member.host(),
+                                member.port(),
+                                channel -> setUp(channel, member, greeted));
+        connected.whenComplete((channel, failure) -> {
+            // If the loop has ended, nobody waits, and Netty would log that it can't call
+            // listeners.
+            if (failure != null && loop.inEventLoop()) {
+                greeted.tryFailure(failure);
             }
         });
         Future<?> timer =
@@ -103,45 +71,30 @@ final class Dialer {
                 result.setSuccess(greeted.getNow());
                 return;
             }
-            boolean reached = connected.isSuccess();
-            if (connected.channel().isRegistered()) {
-                connected.channel().close();
-            }
-            if (reached && Tls.retryAfter(tls, done.cause())) {
-                connect(member, addresses, result);
-            } else if (!reached && addresses.size() > 1) {
-                connect(member, addresses.subList(1, addresses.size()), result);
+            connected.cancel(false);
+            connected.thenAccept(Channel::close);
+            if (Tls.retryAfter(tls, done.cause())) {
+                connect(member, result);
             } else {
                 result.setFailure(done.cause());
             }
         });
     }
 
-    private ChannelInitializer<Channel> initializer(Address member, Promise<Connection> greeted) {
-        return new ChannelInitializer<>() {
-            @Override
-            protected void initChannel(Channel channel) {
-                channels.add(channel);
-                if (member.secure()) {
-                    SslContext context = Objects.requireNonNull(tls);
-                    channel.pipeline()
-                            .addLast(
-                                    context.newHandler(
-                                            channel.alloc(), member.host(), member.port()));
-                }
-                channel.pipeline()
-                        .addLast(new Connection(channel, member, keepAlive, greeted, onRoom));
-            }
-
-            @Override
-            public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-                greeted.tryFailure(cause);
-                ctx.close();
-            }
-        };
+    private void setUp(Channel channel, Address member, Promise<Connection> greeted) {
+        channels.add(channel);
+        if (!channel.isOpen()) {
+            throw new IllegalStateException("the client is closed");
+        }
+        if (member.secure()) {
+            SslContext context = Objects.requireNonNull(tls);
+            channel.pipeline()
+                    .addLast(context.newHandler(channel.alloc(), member.host(), member.port()));
+        }
+        channel.pipeline().addLast(new Connection(channel, member, keepAlive, greeted, onRoom));
     }
 
-    /** Closes all connections, including those that are still being opened. */
+    /** Closes all connections; those that are still being dialled close when they connect. */
     Future<?> close() {
         return channels.close();
     }

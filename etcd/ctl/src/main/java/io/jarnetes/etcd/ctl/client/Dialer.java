@@ -5,14 +5,11 @@ import io.jarnetes.base.tls.TlsFailures;
 import io.jarnetes.etcd.ctl.rpc.Connection;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.rpc.Wire;
+import io.jarnetes.net.dial.DialRules;
+import io.jarnetes.net.dial.SocketDialer;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.InetSocketAddress;
-import java.net.NoRouteToHostException;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
@@ -61,19 +58,13 @@ record Dialer(@Nullable SocketTls tls, Duration quiet, Duration patience) {
     private Wire tcp(Endpoint endpoint, Deadline deadline, String protocol) throws IOException {
         String host = endpoint.host();
         int port = endpoint.port();
-        InetSocketAddress address =
-                new InetSocketAddress(host.isEmpty() ? "localhost" : host, port);
-        if (address.isUnresolved()) {
-            throw dialing("tcp: lookup " + host + ": no such host");
-        }
-        Socket socket = new Socket();
+        Socket socket;
         try {
-            socket.setTcpNoDelay(true);
-            long millis = TimeUnit.NANOSECONDS.toMillis(deadline.atMost(LONGEST).leftNanos()) + 1;
-            socket.connect(address, (int) Math.max(1, millis));
+            socket =
+                    SocketDialer.tcp(
+                            host, port, Duration.ofNanos(deadline.atMost(LONGEST).leftNanos()));
         } catch (IOException e) {
-            socket.close();
-            throw dialing("tcp " + text(address) + ": " + reason(e));
+            throw dialing(e);
         }
         return tls == null
                 ? wire(socket, endpoint, "insecure")
@@ -89,8 +80,8 @@ record Dialer(@Nullable SocketTls tls, Duration quiet, Duration patience) {
                 endpoint.authority(),
                 "Peer{Addr: '%s', LocalAddr: '%s', AuthInfo: '%s'}"
                         .formatted(
-                                text((InetSocketAddress) socket.getRemoteSocketAddress()),
-                                text((InetSocketAddress) socket.getLocalSocketAddress()),
+                                DialRules.text((InetSocketAddress) socket.getRemoteSocketAddress()),
+                                DialRules.text((InetSocketAddress) socket.getLocalSocketAddress()),
                                 security));
     }
 
@@ -110,12 +101,11 @@ record Dialer(@Nullable SocketTls tls, Duration quiet, Duration patience) {
     }
 
     private static Wire unix(Endpoint endpoint) throws IOException {
-        SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
+        SocketChannel channel;
         try {
-            channel.connect(UnixDomainSocketAddress.of(endpoint.address()));
+            channel = SocketDialer.unix(endpoint.address());
         } catch (IOException e) {
-            channel.close();
-            throw dialing("unix " + endpoint.address() + ": " + reason(e));
+            throw dialing(e);
         }
         return new Wire(
                 Channels.newInputStream(channel),
@@ -126,25 +116,7 @@ record Dialer(@Nullable SocketTls tls, Duration quiet, Duration patience) {
                 "Peer{Addr: '" + endpoint.address() + "', LocalAddr: '@', AuthInfo: 'insecure'}");
     }
 
-    private static IOException dialing(String what) {
-        return new IOException("Error while dialing: dial " + what);
-    }
-
-    private static String text(InetSocketAddress address) {
-        String host = address.getAddress().getHostAddress();
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + address.getPort();
-    }
-
-    /** The system's reason for a failure. */
-    private static String reason(IOException e) {
-        String message = String.valueOf(e.getMessage());
-        return switch (e) {
-            case SocketTimeoutException _ -> "i/o timeout";
-            case NoRouteToHostException _ -> "connect: no route to host";
-            case ConnectException _ when message.contains("timed out") ->
-                    "connect: connection timed out";
-            case ConnectException _ -> "connect: connection refused";
-            default -> "connect: " + message.toLowerCase(java.util.Locale.ROOT);
-        };
+    private static IOException dialing(IOException cause) {
+        return new IOException("Error while dialing: " + cause.getMessage(), cause);
     }
 }

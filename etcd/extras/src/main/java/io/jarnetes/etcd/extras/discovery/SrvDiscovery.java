@@ -4,7 +4,7 @@ import io.jarnetes.base.SrvRecords;
 import io.jarnetes.base.SrvRecords.Server;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.server.config.BootException;
-import io.jarnetes.etcd.server.net.Urls;
+import io.jarnetes.net.Urls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -2,21 +2,20 @@ package io.jarnetes.etcd.extras.discovery;
 
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.server.config.BootException;
+import io.jarnetes.net.client.UrlClient;
+import io.jarnetes.net.client.WholeResponse;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.ProxySelector;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -30,7 +29,8 @@ final class UrlDiscovery extends Registry implements AutoCloseable {
     private static final int KEY_NOT_FOUND = 100;
     private static final int KEY_EXISTS = 105;
 
-    private final HttpClient http;
+    private final ExecutorService waits = Executors.newVirtualThreadPerTaskExecutor();
+    private final UrlClient http;
     private final String url;
     private final Patience patience;
 
@@ -41,15 +41,8 @@ final class UrlDiscovery extends Registry implements AutoCloseable {
         super(patience, log);
         this.url = url.replaceFirst("/+$", "");
         this.patience = patience;
-        HttpClient.Builder builder =
-                HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .followRedirects(HttpClient.Redirect.NORMAL);
-        if (!proxy.isEmpty()) {
-            URI at = URI.create(proxy.contains("://") ? proxy : "http://" + proxy);
-            builder.proxy(ProxySelector.of(new InetSocketAddress(at.getHost(), at.getPort())));
-        }
-        http = builder.build();
+        String proxyUrl = proxy.contains("://") ? proxy : "http://" + proxy;
+        this.http = new UrlClient(null, proxy.isEmpty() ? null : URI.create(proxyUrl));
     }
 
     private record Answer(JsonNode body, long index) {
@@ -58,37 +51,41 @@ final class UrlDiscovery extends Registry implements AutoCloseable {
         }
     }
 
-    private static Answer answer(HttpResponse<String> response) {
+    private static Answer answer(WholeResponse response) {
+        String index = response.header("X-Etcd-Index");
         try {
             return new Answer(
-                    JsonMapper.shared().readTree(response.body()),
-                    response.headers().firstValueAsLong("X-Etcd-Index").orElse(0));
-        } catch (JacksonException e) {
+                    JsonMapper.shared().readTree(response.text(StandardCharsets.UTF_8)),
+                    index.isEmpty() ? 0 : Long.parseLong(index));
+        } catch (JacksonException | NumberFormatException e) {
             throw new BootException("discovery: bad discovery endpoint", e);
         }
     }
 
-    private Answer ask(HttpRequest.Builder request) {
-        try {
-            return answer(
-                    http.send(
-                            request.timeout(TIMEOUT).build(),
-                            HttpResponse.BodyHandlers.ofString()));
-        } catch (IOException e) {
-            throw new SilentException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new BootException("discovery: interrupted", e);
-        }
+    private Answer ask(String method, String rest, String form) {
+        return answer(send(method, rest, form, TIMEOUT));
     }
 
-    private HttpRequest.Builder at(String rest) {
-        return HttpRequest.newBuilder(URI.create(url + rest));
+    private WholeResponse send(String method, String rest, String form, Duration time) {
+        Map<String, String> headers =
+                form.isEmpty()
+                        ? Map.of()
+                        : Map.of("Content-Type", "application/x-www-form-urlencoded");
+        try {
+            return http.send(
+                    method,
+                    URI.create(url + rest),
+                    headers,
+                    form.getBytes(StandardCharsets.UTF_8),
+                    time);
+        } catch (IOException e) {
+            throw new SilentException(e);
+        }
     }
 
     @Override
     int size() {
-        Answer answer = ask(at("/_config/size"));
+        Answer answer = ask("GET", "/_config/size", "");
         if (answer.error() == KEY_NOT_FOUND) {
             throw new BootException("discovery: size key not found");
         }
@@ -97,7 +94,7 @@ final class UrlDiscovery extends Registry implements AutoCloseable {
 
     @Override
     State state() {
-        Answer answer = ask(at(""));
+        Answer answer = ask("GET", "", "");
         List<JsonNode> nodes = new ArrayList<>();
         answer.body().path("node").path("nodes").forEach(nodes::add);
         nodes.sort(Comparator.comparingLong(node -> node.path("createdIndex").asLong()));
@@ -115,11 +112,7 @@ final class UrlDiscovery extends Registry implements AutoCloseable {
     @Override
     void register(Registered member) {
         String form = "value=" + URLEncoder.encode(member.urls(), StandardCharsets.UTF_8);
-        Answer answer =
-                ask(
-                        at("/" + member.id() + "?prevExist=false")
-                                .header("Content-Type", "application/x-www-form-urlencoded")
-                                .PUT(HttpRequest.BodyPublishers.ofString(form)));
+        Answer answer = ask("PUT", "/" + member.id() + "?prevExist=false", form);
         if (answer.error() == KEY_EXISTS) {
             throw new BootException("discovery: found duplicate id");
         }
@@ -127,21 +120,19 @@ final class UrlDiscovery extends Registry implements AutoCloseable {
 
     @Override
     void awaitChange(long since) {
-        CompletableFuture<HttpResponse<String>> event =
-                http.sendAsync(
-                        at("?wait=true&recursive=true&waitIndex=" + (since + 1)).build(),
-                        HttpResponse.BodyHandlers.ofString());
+        String query = "?wait=true&recursive=true&waitIndex=" + (since + 1);
+        CompletableFuture<?> event =
+                CompletableFuture.runAsync(() -> send("GET", query, "", Duration.ZERO), waits);
         if (!patience.await(event)) {
             Throwable failure = event.exceptionNow();
-            throw new SilentException(
-                    failure instanceof ExecutionException e && e.getCause() != null
-                            ? e.getCause()
-                            : failure);
+            throw failure instanceof SilentException silent ? silent : new SilentException(failure);
         }
     }
 
     @Override
     public void close() {
-        http.shutdownNow();
+        // An interrupt closes the socket that a virtual thread reads.
+        waits.shutdownNow();
+        http.close();
     }
 }

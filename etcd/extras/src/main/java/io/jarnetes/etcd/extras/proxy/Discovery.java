@@ -4,20 +4,17 @@ import io.jarnetes.base.SrvRecords;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.tls.SocketTls;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.etcd.server.config.BootException;
+import io.jarnetes.net.dial.SocketDialer;
 import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManager;
 
 /** Flags for finding the members, either by a list of endpoints or through DNS records. */
 final class Discovery {
@@ -85,27 +82,18 @@ final class Discovery {
 
     /** Whether a member has a certificate for the domain. */
     private boolean isTrusted(Backend backend, Log log) {
-        try (Socket plain = new Socket()) {
-            plain.connect(new InetSocketAddress(backend.host(), backend.port()), TIMEOUT_MILLIS);
+        try (Socket plain =
+                SocketDialer.tcp(
+                        backend.host(), backend.port(), Duration.ofMillis(TIMEOUT_MILLIS))) {
             plain.setSoTimeout(TIMEOUT_MILLIS);
-            SSLContext context = SSLContext.getInstance("TLS");
             String ca = authority.get();
-            TrustManager[] trust =
-                    ca.isEmpty()
-                            ? null
-                            : new TrustManager[] {Tls.trust(Pem.certificates(Path.of(ca)), true)};
-            context.init(null, trust, null);
-            try (SSLSocket socket =
-                    (SSLSocket)
-                            context.getSocketFactory()
-                                    .createSocket(plain, domain.get(), backend.port(), true)) {
-                SSLParameters parameters = socket.getSSLParameters();
-                parameters.setEndpointIdentificationAlgorithm("HTTPS");
-                socket.setSSLParameters(parameters);
-                socket.startHandshake();
-                return true;
-            }
-        } catch (IOException | GeneralSecurityException e) {
+            SocketTls tls =
+                    new SocketTls(
+                            null,
+                            ca.isEmpty() ? Tls.systemAuthorities() : Pem.certificates(Path.of(ca)));
+            tls.connect(plain, domain.get(), backend.port()).close();
+            return true;
+        } catch (IOException e) {
             log.warn(
                     "failed to validate discovered endpoint",
                     "endpoint",

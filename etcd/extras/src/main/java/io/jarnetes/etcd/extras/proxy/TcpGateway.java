@@ -1,8 +1,8 @@
 package io.jarnetes.etcd.extras.proxy;
 
 import io.jarnetes.base.log.Log;
+import io.jarnetes.net.dial.SocketDialer;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Forwards each connection to a member that accepts it. */
 final class TcpGateway implements AutoCloseable {
-    private static final int CONNECT_MILLIS = 10_000;
+    private static final Duration DIAL_LIMIT = Duration.ofSeconds(10);
 
     private final ServerSocket listener;
     private final Duration retryDelay;
@@ -36,15 +36,7 @@ final class TcpGateway implements AutoCloseable {
         }
 
         Socket connect() throws IOException {
-            Socket socket = new Socket();
-            try {
-                socket.connect(
-                        new InetSocketAddress(backend.host(), backend.port()), CONNECT_MILLIS);
-                return socket;
-            } catch (IOException e) {
-                socket.close();
-                throw e;
-            }
+            return SocketDialer.tcp(backend.host(), backend.port(), DIAL_LIMIT);
         }
     }
 
@@ -92,8 +84,6 @@ final class TcpGateway implements AutoCloseable {
             open.add(member);
             client.setKeepAlive(true);
             client.setTcpNoDelay(true);
-            member.setKeepAlive(true);
-            member.setTcpNoDelay(true);
             Thread back = Thread.ofVirtual().start(() -> copy(member, client));
             copy(client, member);
             back.join();

@@ -3,10 +3,10 @@ package io.jarnetes.etcd.extras.v2ctl;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.jarnetes.etcd.ctl.client.ClientConfig;
-import io.jarnetes.etcd.ctl.client.PlainHttp;
-import io.jarnetes.etcd.ctl.client.PlainHttp.Response;
+import io.jarnetes.etcd.ctl.client.MemberHttp;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
+import io.jarnetes.net.client.WholeResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -28,14 +28,14 @@ record ApiClient(ClientConfig config, Deadline deadline, boolean detailed) {
     private static final String MISCONFIGURED =
             "client: etcd cluster is unavailable or misconfigured; ";
 
-    Response get(String path) {
+    WholeResponse get(String path) {
         return send("GET", path, "");
     }
 
     /**
      * @param json the body to send; empty for none
      */
-    Response send(String method, String path, String json) {
+    WholeResponse send(String method, String path, String json) {
         return send(method, path, "application/json", json);
     }
 
@@ -43,12 +43,12 @@ record ApiClient(ClientConfig config, Deadline deadline, boolean detailed) {
      * @param type the content type of the body
      * @throws ExitException if no member answered
      */
-    Response send(String method, String path, String type, String body) {
+    WholeResponse send(String method, String path, String type, String body) {
         List<String> problems = new ArrayList<>();
         boolean answered = false;
         for (String endpoint : config.endpoints()) {
             try {
-                Response response = at(endpoint, method, path, type, body);
+                WholeResponse response = at(endpoint, method, path, type, body);
                 if (response.status() < FAULT) {
                     return response;
                 }
@@ -79,11 +79,11 @@ record ApiClient(ClientConfig config, Deadline deadline, boolean detailed) {
     }
 
     /** Calls one member, which needn't be one of the configured endpoints. */
-    Response at(String endpoint, String path) throws IOException {
+    WholeResponse at(String endpoint, String path) throws IOException {
         return at(endpoint, "GET", path, "", "");
     }
 
-    private Response at(String endpoint, String method, String path, String type, String body)
+    private WholeResponse at(String endpoint, String method, String path, String type, String body)
             throws IOException {
         Map<String, String> headers = new LinkedHashMap<>();
         if (!body.isEmpty()) {
@@ -94,10 +94,8 @@ record ApiClient(ClientConfig config, Deadline deadline, boolean detailed) {
             byte[] words = (login.user() + ":" + login.password()).getBytes(ISO_8859_1);
             headers.put("Authorization", "Basic " + Base64.getEncoder().encodeToString(words));
         }
-        try (PlainHttp http =
-                PlainHttp.connect(config.withEndpoints(List.of(endpoint)), deadline)) {
-            return http.send(method, path, headers, body);
-        }
+        return new MemberHttp(config.withEndpoints(List.of(endpoint)), deadline)
+                .send(method, path, headers, body);
     }
 
     /** Go's text for a failure. */

@@ -1,8 +1,10 @@
 package io.jarnetes.etcd.extras.v2ctl;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.jarnetes.base.flags.Flags;
-import io.jarnetes.etcd.ctl.client.PlainHttp.Response;
 import io.jarnetes.etcd.ctl.command.ExitException;
+import io.jarnetes.net.client.WholeResponse;
 import io.jarnetes.text.JsonReader;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +88,7 @@ abstract class GroupCommand implements Command {
      *
      * @throws ExitException with the member's message, or with the status if there is none
      */
-    static Map<?, ?> accepted(Response response, Integer... statuses) {
+    static Map<?, ?> accepted(WholeResponse response, Integer... statuses) {
         Map<?, ?> fields = fields(response);
         if (!List.of(statuses).contains(response.status())) {
             throw refused(
@@ -97,9 +99,11 @@ abstract class GroupCommand implements Command {
         return fields;
     }
 
-    private static Map<?, ?> fields(Response response) {
+    private static Map<?, ?> fields(WholeResponse response) {
         try {
-            return JsonReader.read(response.body()) instanceof Map<?, ?> map ? map : Map.of();
+            return JsonReader.read(response.text(ISO_8859_1)) instanceof Map<?, ?> map
+                    ? map
+                    : Map.of();
         } catch (IllegalArgumentException e) {
             return Map.of();
         }

@@ -1,5 +1,7 @@
 package io.jarnetes.etcd.extras.v2ctl;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.etcd.ctl.command.ExitException;
@@ -70,7 +72,7 @@ final class HealthCommand implements Command {
         }
         for (String url : member.clientUrls()) {
             try {
-                String said = tool.api().at(url, "/health").body();
+                String said = tool.api().at(url, "/health").text(ISO_8859_1);
                 boolean healthy =
                         JsonReader.read(said) instanceof Map<?, ?> fields
                                 && "true".equals(String.valueOf(fields.get("health")));

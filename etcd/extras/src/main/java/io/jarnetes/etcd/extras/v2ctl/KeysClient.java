@@ -2,8 +2,8 @@ package io.jarnetes.etcd.extras.v2ctl;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.jarnetes.etcd.ctl.client.PlainHttp.Response;
 import io.jarnetes.etcd.ctl.command.ExitException;
+import io.jarnetes.net.client.WholeResponse;
 import io.jarnetes.text.JsonReader;
 import java.math.BigDecimal;
 import java.net.URLEncoder;
@@ -38,14 +38,18 @@ record KeysClient(ApiClient api) {
                 .collect(Collectors.joining("&"));
     }
 
-    private static Answer answer(Response response) {
+    private static Answer answer(WholeResponse response) {
         Map<?, ?> fields;
         try {
-            fields = JsonReader.read(response.body()) instanceof Map<?, ?> map ? map : Map.of();
+            fields =
+                    JsonReader.read(response.text(ISO_8859_1)) instanceof Map<?, ?> map
+                            ? map
+                            : Map.of();
         } catch (IllegalArgumentException e) {
             fields = Map.of();
         }
-        String index = response.headers().getOrDefault("x-etcd-index", "0");
+        String header = response.header("X-Etcd-Index");
+        String index = header.isEmpty() ? "0" : header;
         if (fields.get("errorCode") instanceof BigDecimal code) {
             throw failed(
                     "%s: %s (%s) [%s]"

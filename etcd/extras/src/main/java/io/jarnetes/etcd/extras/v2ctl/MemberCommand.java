@@ -1,9 +1,9 @@
 package io.jarnetes.etcd.extras.v2ctl;
 
-import io.jarnetes.etcd.ctl.client.PlainHttp.Response;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.etcdutl.PeerUrls;
 import io.jarnetes.etcd.ctl.text.Json;
+import io.jarnetes.net.client.WholeResponse;
 import io.jarnetes.text.GoQuote;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -131,7 +131,7 @@ final class MemberCommand extends GroupCommand {
         if (members.stream().noneMatch(member -> member.id().equals(id))) {
             throw refused("Couldn't find a member in the cluster with an ID of " + id + ".");
         }
-        Response response = client.send("DELETE", PATH + "/" + id, "");
+        WholeResponse response = client.send("DELETE", PATH + "/" + id, "");
         if (response.status() != NO_CONTENT && response.status() != GONE) {
             throw refused(
                     "Received an error trying to remove member "

@@ -2,8 +2,8 @@ package io.jarnetes.etcd.extras.v2ctl;
 
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
-import io.jarnetes.etcd.ctl.client.PlainHttp.Response;
 import io.jarnetes.etcd.ctl.text.Json;
+import io.jarnetes.net.client.WholeResponse;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,7 +44,7 @@ final class RoleCommand extends GroupCommand {
     void run(V2Commands tool, String what, List<String> words) {
         if (what.equals("list")) {
             requireNone(words);
-            Response response = tool.api().get(PATH);
+            WholeResponse response = tool.api().get(PATH);
             if (response.status() != OK) {
                 throw refused("unexpected status code " + response.status());
             }

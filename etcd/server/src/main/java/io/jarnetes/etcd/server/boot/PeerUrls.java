@@ -1,6 +1,6 @@
 package io.jarnetes.etcd.server.boot;
 
-import io.jarnetes.etcd.server.net.Urls;
+import io.jarnetes.net.Urls;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;

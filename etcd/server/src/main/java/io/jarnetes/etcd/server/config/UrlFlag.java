@@ -1,7 +1,7 @@
 package io.jarnetes.etcd.server.config;
 
 import io.jarnetes.etcd.server.net.Sockets;
-import io.jarnetes.etcd.server.net.Urls;
+import io.jarnetes.net.Urls;
 import io.netty.util.NetUtil;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.net;
 
+import io.jarnetes.net.Urls;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -43,7 +44,7 @@ public final class PeerHttpClient {
 
     private final PeerDialer dialer;
     private final int keepMillis;
-    private final Map<URI, Connection> kept = new ConcurrentHashMap<>();
+    private final Map<URI, PeerConnection> kept = new ConcurrentHashMap<>();
 
     /**
      * @param tls the context for {@code https}, called for each connection
@@ -94,7 +95,7 @@ public final class PeerHttpClient {
             String method, URI url, Consumer<HttpHeaders> headers, byte[] body, int timeoutMillis) {
         Request request =
                 new Request(HttpMethod.valueOf(method), url, headers, body, timeoutMillis);
-        Connection idle = request.repeatable() ? kept.remove(url) : null;
+        PeerConnection idle = request.repeatable() ? kept.remove(url) : null;
         if (idle == null) {
             return dialAndSend(request);
         }
@@ -107,7 +108,7 @@ public final class PeerHttpClient {
 
     private CompletableFuture<Response> dialAndSend(Request request) {
         CompletableFuture<Response> result = new CompletableFuture<>();
-        Connection connection = new Connection(request.url);
+        PeerConnection connection = new PeerConnection(request.url);
         dialer.dial(request.url, connection)
                 .whenComplete((channel, failure) -> {
                     if (failure != null) {
@@ -117,13 +118,6 @@ public final class PeerHttpClient {
                     }
                 });
         return result;
-    }
-
-    /** Path and query for the request line. */
-    static String target(URI url) {
-        String path =
-                url.getRawPath() == null || url.getRawPath().isEmpty() ? "/" : url.getRawPath();
-        return url.getRawQuery() == null ? path : path + "?" + url.getRawQuery();
     }
 
     private record Request(
@@ -142,7 +136,7 @@ public final class PeerHttpClient {
                     new DefaultFullHttpRequest(
                             HttpVersion.HTTP_1_1,
                             method,
-                            target(url),
+                            Urls.target(url),
                             Unpooled.wrappedBuffer(body));
             message.headers()
                     .set(HttpHeaderNames.HOST, url.getRawAuthority())
@@ -154,14 +148,14 @@ public final class PeerHttpClient {
     }
 
     /** Serves one request at a time. Its state belongs to the event loop of its channel. */
-    private final class Connection extends SimpleChannelInboundHandler<FullHttpResponse> {
+    private final class PeerConnection extends SimpleChannelInboundHandler<FullHttpResponse> {
         private final URI url;
         private @Nullable Channel channel;
         private @Nullable CompletableFuture<Response> awaited;
         private boolean reusable;
         private @Nullable Future<?> timer;
 
-        Connection(URI url) {
+        PeerConnection(URI url) {
             this.url = url;
         }
 

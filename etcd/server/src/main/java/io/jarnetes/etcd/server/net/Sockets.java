@@ -1,6 +1,7 @@
 package io.jarnetes.etcd.server.net;
 
 import io.jarnetes.base.NettyTransport;
+import io.jarnetes.net.Urls;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.InetSocketAddress;

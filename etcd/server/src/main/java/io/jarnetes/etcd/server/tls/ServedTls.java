@@ -3,7 +3,7 @@ package io.jarnetes.etcd.server.tls;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.net.Sockets;
-import io.jarnetes.etcd.server.net.Urls;
+import io.jarnetes.net.Urls;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.URI;

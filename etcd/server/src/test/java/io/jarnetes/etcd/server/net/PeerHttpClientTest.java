@@ -77,7 +77,7 @@ class PeerHttpClientTest {
         CompletableFuture<String> request = send("GET", PATIENT_MILLIS);
         group.shutdownGracefully(0, 0, TimeUnit.SECONDS);
         busy.complete(null);
-        assertThatThrownBy(request::get).hasRootCauseMessage("the member has stopped");
+        assertThatThrownBy(request::get).hasRootCauseMessage("the client has stopped");
     }
 
     @Test

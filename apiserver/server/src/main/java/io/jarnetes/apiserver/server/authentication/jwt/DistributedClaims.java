@@ -2,8 +2,9 @@ package io.jarnetes.apiserver.server.authentication.jwt;
 
 import io.jarnetes.apiserver.server.authentication.AuthenticationException;
 import io.jarnetes.apiserver.server.authentication.UnverifiedToken;
-import io.jarnetes.apiserver.server.remote.HttpsFetcher;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.net.client.UrlClient;
+import io.jarnetes.net.client.WholeResponse;
 import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class DistributedClaims {
 
     private final String claim;
-    private final HttpsFetcher fetcher;
+    private final UrlClient fetcher;
     private final Function<String, TokenVerifier> verifiers;
     private final Map<String, TokenVerifier> known = new ConcurrentHashMap<>();
 
@@ -28,8 +29,7 @@ final class DistributedClaims {
      * @param claim the only claim that is looked up; empty for none
      * @param verifiers by the URLs of issuers
      */
-    DistributedClaims(
-            String claim, HttpsFetcher fetcher, Function<String, TokenVerifier> verifiers) {
+    DistributedClaims(String claim, UrlClient fetcher, Function<String, TokenVerifier> verifiers) {
         this.claim = claim;
         this.fetcher = fetcher;
         this.verifiers = verifiers;
@@ -61,13 +61,12 @@ final class DistributedClaims {
     private JsonNode fetch(String url, String access) throws AuthenticationException {
         String token;
         try {
-            HttpsFetcher.Document found =
-                    fetcher.get(url, access.isEmpty() ? "" : "Bearer " + access);
+            WholeResponse found = fetcher.get(url, access.isEmpty() ? "" : "Bearer " + access);
             if (found.status() / 100 != 2) {
                 throw new IOException(
                         "error while getting distributed claim JWT: status " + found.status());
             }
-            token = new String(found.body(), StandardCharsets.US_ASCII).strip();
+            token = found.text(StandardCharsets.US_ASCII).strip();
         } catch (IOException | IllegalArgumentException e) {
             throw failed(
                     "while getting distributed claim " + GoQuote.of(claim) + ": " + e.getMessage());

@@ -8,8 +8,9 @@ import com.nimbusds.jose.jwk.AsymmetricJWK;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import io.jarnetes.apiserver.server.authentication.AuthenticationException;
-import io.jarnetes.apiserver.server.remote.HttpsFetcher;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.net.client.UrlClient;
+import io.jarnetes.net.client.WholeResponse;
 import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +37,7 @@ final class IssuerKeys {
     private static final long MIN_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final JwtSettings.Issuer issuer;
-    private final HttpsFetcher fetcher;
+    private final UrlClient fetcher;
     private final ReentrantLock fetching = new ReentrantLock();
     private volatile State state = new State("", List.of(), "", 0);
 
@@ -47,7 +48,7 @@ final class IssuerKeys {
      */
     private record State(String url, List<JWK> keys, String failure, long triedAt) {}
 
-    IssuerKeys(JwtSettings.Issuer issuer, HttpsFetcher fetcher) {
+    IssuerKeys(JwtSettings.Issuer issuer, UrlClient fetcher) {
         this.issuer = issuer;
         this.fetcher = fetcher;
     }
@@ -147,7 +148,7 @@ final class IssuerKeys {
     }
 
     private String text(String url) throws IOException {
-        HttpsFetcher.Document document;
+        WholeResponse document;
         try {
             document = fetcher.get(url, "");
         } catch (IllegalArgumentException e) {
@@ -156,6 +157,6 @@ final class IssuerKeys {
         if (document.status() != 200) {
             throw new IOException(url + " returned status " + document.status());
         }
-        return new String(document.body(), StandardCharsets.UTF_8);
+        return document.text(StandardCharsets.UTF_8);
     }
 }

@@ -3,7 +3,7 @@ package io.jarnetes.apiserver.server.authentication.jwt;
 import io.jarnetes.apiserver.server.authentication.Authentication;
 import io.jarnetes.apiserver.server.authentication.AuthenticationException;
 import io.jarnetes.apiserver.server.authentication.UnverifiedToken;
-import io.jarnetes.apiserver.server.remote.HttpsFetcher;
+import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.text.pem.Pem;
 import java.time.Clock;
 import java.util.List;
@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class JwtAuthenticator implements AutoCloseable {
 
     private final String issuer;
-    private final HttpsFetcher fetcher;
+    private final UrlClient fetcher;
     private final TokenVerifier verifier;
     private final DistributedClaims elsewhere;
     private final ClaimMapper mapper;
@@ -27,7 +27,7 @@ final class JwtAuthenticator implements AutoCloseable {
         String authorities = settings.issuer().authorities();
         this.issuer = settings.issuer().url();
         this.fetcher =
-                new HttpsFetcher(
+                new UrlClient(
                         authorities.isEmpty()
                                 ? null
                                 : Pem.certificates(authorities, "certificateAuthority"));

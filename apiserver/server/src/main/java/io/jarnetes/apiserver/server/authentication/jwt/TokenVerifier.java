@@ -5,8 +5,8 @@ import com.nimbusds.jose.JOSEObject;
 import com.nimbusds.jose.JWSObject;
 import com.nimbusds.jose.util.Base64URL;
 import io.jarnetes.apiserver.server.authentication.AuthenticationException;
-import io.jarnetes.apiserver.server.remote.HttpsFetcher;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.text.GoQuote;
 import java.text.ParseException;
 import java.time.Clock;
@@ -48,7 +48,7 @@ final class TokenVerifier {
      * @param algorithms with which tokens may be signed, such as RS256
      */
     TokenVerifier(
-            JwtSettings.Issuer issuer, List<String> algorithms, HttpsFetcher fetcher, Clock clock) {
+            JwtSettings.Issuer issuer, List<String> algorithms, UrlClient fetcher, Clock clock) {
         this.audiences = issuer.audiences();
         this.algorithms = List.copyOf(algorithms);
         this.keys = new IssuerKeys(issuer, fetcher);

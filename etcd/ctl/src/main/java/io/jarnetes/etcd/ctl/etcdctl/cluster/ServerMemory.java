@@ -1,10 +1,13 @@
 package io.jarnetes.etcd.ctl.etcdctl.cluster;
 
-import io.jarnetes.etcd.ctl.client.PlainHttp;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.jarnetes.etcd.ctl.client.MemberHttp;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
 import java.io.IOException;
+import java.util.Map;
 
 /** Reads a member's memory usage from its metrics. */
 final class ServerMemory {
@@ -17,9 +20,10 @@ final class ServerMemory {
      */
     static double bytes(Session session, String when) {
         Tool tool = session.tool();
-        try (PlainHttp http = PlainHttp.connect(session.config(), session.deadline())) {
-            PlainHttp.Response response = http.get("/metrics");
-            for (String line : response.body().lines().toList()) {
+        try {
+            MemberHttp member = new MemberHttp(session.config(), session.deadline());
+            String metrics = member.send("GET", "/metrics", Map.of(), "").text(ISO_8859_1);
+            for (String line : metrics.lines().toList()) {
                 if (line.startsWith(METRIC)) {
                     return Double.parseDouble(line.substring(METRIC.length()));
                 }

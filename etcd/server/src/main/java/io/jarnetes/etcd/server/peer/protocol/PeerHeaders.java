@@ -1,7 +1,7 @@
 package io.jarnetes.etcd.server.peer.protocol;
 
 import io.jarnetes.etcd.raft.message.Ids;
-import io.jarnetes.etcd.server.net.Urls;
+import io.jarnetes.net.Urls;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.net.URI;
 import java.util.ArrayList;

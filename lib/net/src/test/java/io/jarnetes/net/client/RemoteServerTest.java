@@ -1,5 +1,7 @@
-package io.jarnetes.apiserver.server.remote;
+package io.jarnetes.net.client;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,7 +83,7 @@ class RemoteServerTest {
     private String post(boolean repeatable) throws IOException {
         RemoteRequest request =
                 new RemoteRequest("POST", "/x?y=z", List.of(), "body".getBytes(), repeatable);
-        try (RemoteAnswer answer = server.send(request, LONG)) {
+        try (RemoteResponse answer = server.send(request, LONG)) {
             return answer.status() + " " + new String(answer.read(1000), StandardCharsets.UTF_8);
         }
     }
@@ -122,10 +125,46 @@ class RemoteServerTest {
                         + " \"nonsense\"",
                 "HTTP/1.1 200 OK~Content-Length: 9~~hi|EOF",
                 "HTTP/1.1 200 OK~Transfer-Encoding: chunked~~zz~|invalid byte in chunk length",
+                "HTTP/1.1 200 OK~Transfer-Encoding: chunked~~-1~|invalid byte in chunk length",
+                "HTTP/1.1 200 OK~Transfer-Encoding: chunked~~1~ab~|malformed chunked encoding",
+                "HTTP/1.1 200 OK~Transfer-Encoding: gzip~~|unsupported transfer encoding: \"gzip\"",
+                "HTTP/1.1 200 OK~Content-Length: -1~~|bad Content-Length \"-1\"",
+                "HTTP/1.1 200 OK~Content-Length: 1~Content-Length: 2~~|http: message cannot contain"
+                        + " multiple Content-Length headers",
+                "HTTP/1.1 200 OK~a(b: c~~|malformed MIME header line: a(b: c",
             })
     void reportsInvalidResponses(String answer, String message) {
         say(List.of(List.of(answer.replace("~", "\r\n"))));
         assertThatThrownBy(() -> post(false)).isInstanceOf(IOException.class).hasMessage(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "GET|/|User|a~b|net/http: invalid header field value for \"User\"",
+                "GET|/|a:b|c|net/http: invalid header field name \"a:b\"",
+                "GET|/~|a|b|net/http: can't write control character in Request.URL",
+                "G T|/|a|b|net/http: invalid method \"G T\"",
+            })
+    void refusesWhatGoWouldNotSend(
+            String method, String target, String name, String value, String message) {
+        RemoteRequest request =
+                new RemoteRequest(
+                        method,
+                        target.replace("~", "\r\n"),
+                        List.of(Map.entry(name, value.replace("~", "\r\n"))),
+                        new byte[0],
+                        false);
+        assertThatThrownBy(() -> server.send(request, LONG)).hasMessage(message);
+    }
+
+    @Test
+    void sendsOtherScriptsInUtf8() throws IOException {
+        say(List.of(List.of("HTTP/1.1 204 No Content\r\n\r\n")));
+        List<Map.Entry<String, String>> headers = List.of(Map.entry("User", "Юля"));
+        server.send(new RemoteRequest("GET", "/", headers, new byte[0], false), LONG).close();
+        assertThat(new String(asked.getFirst().getBytes(ISO_8859_1), UTF_8)).contains("User: Юля");
     }
 
     @Test

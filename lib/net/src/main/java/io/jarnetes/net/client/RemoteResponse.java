@@ -1,4 +1,4 @@
-package io.jarnetes.apiserver.server.remote;
+package io.jarnetes.net.client;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,28 +8,28 @@ import java.util.Locale;
 import java.util.Map;
 
 /** A response, whose body is read as it arrives. Used by one thread. */
-public final class RemoteAnswer implements AutoCloseable {
+public final class RemoteResponse implements AutoCloseable {
 
     private final RemoteServer server;
-    private final Connection connection;
+    private final KeptConnection connection;
     private final TimeLimit limit;
-    private final HttpReader.Head head;
-    private final HttpReader.Body body;
+    private final ResponseReader.Head head;
+    private final ResponseReader.Body body;
     private boolean closed;
 
-    RemoteAnswer(
+    RemoteResponse(
             RemoteServer server,
-            Connection connection,
+            KeptConnection connection,
             TimeLimit limit,
             String method,
-            HttpReader.Head head)
+            ResponseReader.Head head)
             throws IOException {
         this.server = server;
         this.connection = connection;
         this.limit = limit;
         this.head = head;
         this.body =
-                HttpReader.hasBody(method, head.status())
+                ResponseReader.hasBody(method, head.status())
                         ? connection.reader().body(head)
                         : connection.reader().empty();
     }
@@ -65,7 +65,9 @@ public final class RemoteAnswer implements AutoCloseable {
             }
             return bytes;
         } catch (IOException e) {
-            throw limit.over() ? new IOException(Failures.TIMEOUT, e) : Failures.afterConnecting(e);
+            throw limit.over()
+                    ? new IOException(CallErrors.TIMEOUT, e)
+                    : CallErrors.afterConnecting(e);
         }
     }
 

@@ -1,4 +1,4 @@
-package io.jarnetes.apiserver.server.http;
+package io.jarnetes.net.server;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -13,17 +13,17 @@ import io.netty.handler.codec.http.HttpVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Forwards bytes between a client and another server after a switch of protocols. While the other
  * server is slow, nothing is read from the client.
  */
-final class Tunnel extends ChannelInboundHandlerAdapter {
+public final class Tunnel extends ChannelInboundHandlerAdapter {
 
     private static final int BUFFER_BYTES = 16 * 1024;
     private static final int MAX_WAITING = 32;
@@ -39,14 +39,13 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
     /**
      * Sends 101 and forwards bytes until one side closes.
      *
-     * @param writable blocks while the client is slow
+     * @param channel has an {@link HttpServerCodec}, which is removed
      */
-    static void run(
+    public static void run(
             Channel channel,
             List<Map.Entry<String, String>> headers,
             InputStream in,
-            OutputStream out,
-            Runnable writable)
+            OutputStream out)
             throws IOException {
         Tunnel tunnel = new Tunnel(channel);
         DefaultFullHttpResponse response =
@@ -65,8 +64,10 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
         byte[] buffer = new byte[BUFFER_BYTES];
         try {
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                writable.run();
-                channel.writeAndFlush(Unpooled.wrappedBuffer(Arrays.copyOf(buffer, read)));
+                // Waiting slows the other server down to the client's pace, and lets the last bytes
+                // leave before the connection is closed.
+                ByteBuf bytes = Unpooled.copiedBuffer(buffer, 0, read);
+                ResponseClosedException.unlessSent(channel.writeAndFlush(bytes));
             }
         } finally {
             up.interrupt();
@@ -80,10 +81,11 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
                 out.write(next);
                 out.flush();
                 if (waiting.isEmpty()) {
-                    channel.config().setAutoRead(true);
+                    // On the loop, so that it can't overtake the decision to stop reading.
+                    channel.eventLoop().execute(() -> channel.config().setAutoRead(true));
                 }
             }
-        } catch (IOException | InterruptedException e) {
+        } catch (IOException | InterruptedException | RejectedExecutionException e) {
             // The other server is gone. Closing the connection tells the client.
             channel.close();
         }

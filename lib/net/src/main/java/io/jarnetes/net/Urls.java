@@ -1,4 +1,4 @@
-package io.jarnetes.etcd.server.net;
+package io.jarnetes.net;
 
 import java.net.URI;
 import java.util.Locale;
@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
  */
 public final class Urls {
     private static final int NO_PORT = -1;
+    private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
 
     /**
      * The characters that Go allows in a host. A port has only digits, and may be empty after the
@@ -44,8 +46,30 @@ public final class Urls {
         return given ? Integer.parseInt(parts.group(3)) : NO_PORT;
     }
 
+    /** The port, or the usual one of the scheme. */
+    public static int portOrDefault(URI url) {
+        int port = port(url);
+        return port != NO_PORT ? port : isHttps(url) ? HTTPS_PORT : HTTP_PORT;
+    }
+
+    public static boolean isHttps(URI url) {
+        return "https".equalsIgnoreCase(url.getScheme());
+    }
+
+    /** Path and query for the request line. */
+    public static String target(URI url) {
+        String path =
+                url.getRawPath() == null || url.getRawPath().isEmpty() ? "/" : url.getRawPath();
+        return url.getRawQuery() == null ? path : path + "?" + url.getRawQuery();
+    }
+
+    /** Host and port with a colon between them, and with brackets around an IPv6 address. */
+    public static String hostPort(String host, int port) {
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
+
     /** Host and port, without user and password. */
-    private static String authority(URI url) {
+    public static String authority(URI url) {
         String authority = url.getRawAuthority() == null ? "" : url.getRawAuthority();
         return authority.substring(authority.lastIndexOf('@') + 1);
     }

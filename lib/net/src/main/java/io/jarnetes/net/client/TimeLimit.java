@@ -1,7 +1,7 @@
-package io.jarnetes.apiserver.server.remote;
+package io.jarnetes.net.client;
 
+import java.io.Closeable;
 import java.io.IOException;
-import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -14,8 +14,8 @@ final class TimeLimit implements AutoCloseable {
 
     private final long endNanos;
     private final @Nullable Thread watcher;
-    private volatile boolean over;
-    private volatile @Nullable Socket socket;
+
+    private volatile @Nullable Closeable socket;
 
     /** Starts the clock; zero means no limit. */
     TimeLimit(Duration time) {
@@ -33,11 +33,11 @@ final class TimeLimit implements AutoCloseable {
             // The call has ended.
             return;
         }
-        over = true;
+
         cut(socket);
     }
 
-    private static void cut(@Nullable Socket open) {
+    private static void cut(@Nullable Closeable open) {
         if (open != null) {
             try {
                 open.close();
@@ -49,23 +49,21 @@ final class TimeLimit implements AutoCloseable {
     }
 
     /** Sets the socket that is closed when the time is over. */
-    void guard(Socket current) throws SocketTimeoutException {
+    void guard(Closeable current) throws SocketTimeoutException {
         socket = current;
-        if (over) {
+        if (over()) {
             cut(current);
             throw new SocketTimeoutException("the time limit is over");
         }
     }
 
     boolean over() {
-        return over;
+        return watcher != null && endNanos - System.nanoTime() <= 0;
     }
 
-    /** The time left for a connect: at least a millisecond; 0 means no limit. */
-    int leftMillis() {
-        return watcher == null
-                ? 0
-                : (int) Math.max(1, Math.min(endNanos - System.nanoTime(), 1L << 50) / 1_000_000);
+    /** The time left; {@code otherwise} if there is no limit. */
+    Duration left(Duration otherwise) {
+        return watcher == null ? otherwise : Duration.ofNanos(endNanos - System.nanoTime());
     }
 
     @Override

@@ -1,17 +1,16 @@
-package io.jarnetes.apiserver.server.remote;
+package io.jarnetes.net.client;
 
+import io.jarnetes.net.HeaderRules;
 import io.jarnetes.text.GoQuote;
 import java.io.EOFException;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** Reads responses of HTTP/1.1 from a connection (RFC 9112). */
-final class HttpReader {
+final class ResponseReader {
 
     /** The limit of a status line with all headers. */
     private static final int MAX_HEAD_BYTES = 1 << 20;
@@ -19,7 +18,7 @@ final class HttpReader {
     private final InputStream in;
     private int headBytes;
 
-    HttpReader(InputStream in) {
+    ResponseReader(InputStream in) {
         this.in = in;
     }
 
@@ -27,11 +26,7 @@ final class HttpReader {
     record Head(int status, List<Map.Entry<String, String>> headers) {
 
         String first(String name) {
-            return headers.stream()
-                    .filter(each -> each.getKey().equalsIgnoreCase(name))
-                    .map(Map.Entry::getValue)
-                    .findFirst()
-                    .orElse("");
+            return HeaderRules.first(headers, name);
         }
     }
 
@@ -41,20 +36,29 @@ final class HttpReader {
      * @throws EOFException when the server closed the connection instead of responding
      */
     Head head() throws IOException {
+        headBytes = 0;
         while (true) {
-            headBytes = 0;
             int status = status(line());
             List<Map.Entry<String, String>> headers = new ArrayList<>();
             for (String line = line(); !line.isEmpty(); line = line()) {
-                int colon = line.indexOf(':');
-                if (colon <= 0) {
-                    throw new IOException("malformed MIME header line: " + line);
-                }
-                headers.add(Map.entry(line.substring(0, colon), line.substring(colon + 1).strip()));
+                add(line, headers);
             }
             if (status >= 200 || status == 101) {
                 return new Head(status, headers);
             }
+        }
+    }
+
+    private static void add(String line, List<Map.Entry<String, String>> headers)
+            throws IOException {
+        int colon = line.indexOf(':');
+        String name = line.substring(0, Math.max(colon, 0));
+        // Go tolerates blanks in a name. No such header is looked for or forwarded.
+        if (!HeaderRules.isToken(name.replace(" ", "")) || !HeaderRules.isValue(line)) {
+            throw new IOException("malformed MIME header line: " + line);
+        }
+        if (!name.contains(" ")) {
+            headers.add(Map.entry(name, line.substring(colon + 1).strip()));
         }
     }
 
@@ -102,35 +106,41 @@ final class HttpReader {
     }
 
     Body empty() {
-        return new Body(in, 0, Framing.LENGTH);
+        return new Body(0, Framing.LENGTH);
     }
 
     /** The body that follows a head. */
     Body body(Head head) throws IOException {
-        if (head.first("Transfer-Encoding").toLowerCase(Locale.ROOT).contains("chunked")) {
-            return new Body(in, 0, Framing.CHUNKS);
+        String coding = String.join(", ", HeaderRules.all(head.headers, "Transfer-Encoding"));
+        if (coding.equalsIgnoreCase("chunked")) {
+            return new Body(0, Framing.CHUNKS);
         }
-        String length = head.first("Content-Length");
-        if (length.isEmpty()) {
-            return new Body(in, Long.MAX_VALUE, Framing.CONNECTION);
+        if (!coding.isEmpty()) {
+            throw new IOException("unsupported transfer encoding: " + GoQuote.of(coding));
         }
-        try {
-            return new Body(in, Long.parseLong(length), Framing.LENGTH);
-        } catch (NumberFormatException e) {
-            throw new IOException("bad Content-Length " + GoQuote.of(length), e);
+        List<String> lengths = HeaderRules.all(head.headers, "Content-Length");
+        if (lengths.isEmpty()) {
+            return new Body(Long.MAX_VALUE, Framing.CONNECTION);
         }
+        String length = lengths.getFirst();
+        if (!lengths.stream().allMatch(length::equals)) {
+            throw new IOException("http: message cannot contain multiple Content-Length headers");
+        }
+        if (!length.matches("\\d{1,18}")) {
+            throw new IOException("bad Content-Length " + GoQuote.of(length));
+        }
+        return new Body(Long.parseLong(length), Framing.LENGTH);
     }
 
     /**
      * The bytes of one body. It ends where the body ends, and leaves the connection right after it.
      */
-    final class Body extends FilterInputStream {
+    final class Body extends InputStream {
         private final Framing framing;
         private long left;
         private boolean finished;
 
-        private Body(InputStream in, long length, Framing framing) {
-            super(in);
+        private Body(long length, Framing framing) {
             this.left = length;
             this.framing = framing;
             this.finished = framing == Framing.LENGTH && length == 0;
@@ -148,11 +158,10 @@ final class HttpReader {
             if (framing == Framing.CHUNKS && left == 0) {
                 headBytes = 0;
                 String size = line().split(";", 2)[0].strip();
-                try {
-                    left = Long.parseLong(size, 16);
-                } catch (NumberFormatException e) {
-                    throw new IOException("invalid byte in chunk length", e);
+                if (!size.matches("0*\\p{XDigit}{1,15}")) {
+                    throw new IOException("invalid byte in chunk length");
                 }
+                left = Long.parseLong(size, 16);
                 if (left == 0) {
                     while (!line().isEmpty()) {
                         // Trailers are skipped: nobody needs them.
@@ -186,10 +195,10 @@ final class HttpReader {
             }
             left -= count;
             if (left == 0) {
-                if (framing == Framing.CHUNKS) {
-                    line();
-                } else {
+                if (framing != Framing.CHUNKS) {
                     finished = true;
+                } else if (!line().isEmpty()) {
+                    throw new IOException("malformed chunked encoding");
                 }
             }
             return count;
@@ -199,9 +208,5 @@ final class HttpReader {
         public int available() throws IOException {
             return (int) Math.min(in.available(), left);
         }
-
-        /** The owner of the response closes or keeps the connection. */
-        @Override
-        public void close() {}
     }
 }

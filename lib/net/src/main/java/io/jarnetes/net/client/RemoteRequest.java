@@ -1,4 +1,4 @@
-package io.jarnetes.apiserver.server.remote;
+package io.jarnetes.net.client;
 
 import java.util.List;
 import java.util.Map;

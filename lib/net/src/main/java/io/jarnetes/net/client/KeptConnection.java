@@ -1,0 +1,93 @@
+package io.jarnetes.net.client;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Set;
+
+/** One open connection, which is used for one request at a time. */
+final class KeptConnection implements Closeable {
+    private final Closeable plain;
+    private final InputStream in;
+    private final OutputStream out;
+    private final ResponseReader reader;
+    private long idleSinceNanos;
+
+    /**
+     * @param plain the socket below TLS, because closing that never blocks
+     */
+    KeptConnection(InputStream in, OutputStream out, Closeable plain) {
+        this.plain = plain;
+        this.in = new BufferedInputStream(in);
+        this.out = new BufferedOutputStream(out);
+        this.reader = new ResponseReader(this.in);
+    }
+
+    void idle() {
+        idleSinceNanos = System.nanoTime();
+    }
+
+    long idleNanos() {
+        return System.nanoTime() - idleSinceNanos;
+    }
+
+    void write(RemoteRequest request, String authority) throws IOException {
+        StringBuilder head = new StringBuilder();
+        head.append(request.method())
+                .append(' ')
+                .append(bytes(request.target()).replace(" ", "%20"))
+                .append(" HTTP/1.1\r\n");
+        head.append("Host: ").append(authority).append("\r\n");
+        for (Map.Entry<String, String> header : request.headers()) {
+            head.append(header.getKey())
+                    .append(": ")
+                    .append(bytes(header.getValue()))
+                    .append("\r\n");
+        }
+        if (request.body().length > 0
+                || !Set.of("GET", "HEAD", "CONNECT").contains(request.method())) {
+            head.append("Content-Length: ").append(request.body().length).append("\r\n");
+        }
+        out.write(head.append("\r\n").toString().getBytes(StandardCharsets.ISO_8859_1));
+        out.write(request.body());
+        out.flush();
+    }
+
+    /**
+     * Headers that were received have a char for each byte, and are sent on unchanged. Text with
+     * other characters is sent in UTF-8, because replacing those would give two users one name.
+     */
+    private static String bytes(String text) {
+        return text.chars().allMatch(c -> c <= 0xff)
+                ? text
+                : new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+    }
+
+    ResponseReader reader() {
+        return reader;
+    }
+
+    /** The raw bytes after an upgrade, such as one to WebSocket. */
+    InputStream in() {
+        return in;
+    }
+
+    OutputStream out() {
+        return out;
+    }
+
+    @Override
+    public void close() {
+        try {
+            plain.close();
+        } catch (IOException e) {
+            // The connection was broken already.
+            return;
+        }
+    }
+}

@@ -1,0 +1,182 @@
+package io.jarnetes.net.client;
+
+import io.jarnetes.base.tls.SocketTls;
+import io.jarnetes.net.HeaderRules;
+import io.jarnetes.net.Urls;
+import io.jarnetes.net.dial.DialRules;
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Another server, with its idle connections. If the server has closed one of them, the request is
+ * sent again on a new connection, provided that it is repeatable.
+ */
+public final class RemoteServer implements AutoCloseable {
+
+    private static final int MAX_IDLE = 25;
+    private static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(90);
+
+    private final String authority;
+    private final Opener opener;
+    private final Deque<KeptConnection> idle = new ArrayDeque<>();
+    private boolean closed;
+
+    /** Finds the addresses to try; called for each new connection. */
+    @FunctionalInterface
+    public interface Route {
+
+        /**
+         * Returns at least one address.
+         *
+         * @throws IOException with the full reason if there is no address
+         */
+        List<InetSocketAddress> find() throws IOException;
+    }
+
+    @FunctionalInterface
+    interface Opener {
+        KeptConnection open(TimeLimit limit) throws IOException;
+    }
+
+    /**
+     * @param authority of the URL: host and, if it isn't the usual one, port
+     * @param name the name that the server's certificate must have
+     * @param tls null for http
+     */
+    public RemoteServer(String authority, String name, Route route, @Nullable SocketTls tls) {
+        this(authority, new Connector(route, tls, name, ""));
+    }
+
+    RemoteServer(String authority, Opener opener) {
+        this.authority = authority;
+        this.opener = opener;
+    }
+
+    /**
+     * The server of a URL.
+     *
+     * @param tls used if the scheme is https
+     */
+    public static RemoteServer at(URI url, SocketTls tls) {
+        return new RemoteServer(
+                Urls.authority(url), Urls.host(url), to(url), Urls.isHttps(url) ? tls : null);
+    }
+
+    /** For one request over a connection that is open already, such as a Unix domain socket. */
+    public static RemoteServer over(
+            String authority, InputStream in, OutputStream out, Closeable socket) {
+        return new RemoteServer(authority, limit -> new KeptConnection(in, out, socket));
+    }
+
+    /** The route to a host, given by its name or address. */
+    public static Route to(String host, int port) {
+        return () -> DialRules.lookUp(host, port);
+    }
+
+    /** The route to the host of a URL. */
+    public static Route to(URI url) {
+        return to(Urls.host(url), Urls.portOrDefault(url));
+    }
+
+    /**
+     * Sends a request and waits for the head of the response.
+     *
+     * @param time the limit of the whole call, including the response's body; zero for no limit
+     * @return the response, which the caller has to close
+     * @throws IOException in the words of Go's client
+     */
+    public RemoteResponse send(RemoteRequest request, Duration time) throws IOException {
+        HeaderRules.checkRequest(request.method(), authority, request.target(), request.headers());
+        TimeLimit limit = new TimeLimit(time);
+        boolean answered = false;
+        try {
+            RemoteResponse answer = send(request, limit);
+            answered = true;
+            return answer;
+        } catch (IOException e) {
+            throw limit.over() ? new IOException(CallErrors.TIMEOUT, e) : e;
+        } finally {
+            if (!answered) {
+                limit.close();
+            }
+        }
+    }
+
+    private RemoteResponse send(RemoteRequest request, TimeLimit limit) throws IOException {
+        KeptConnection kept = request.repeatable() ? takeIdle() : null;
+        if (kept != null) {
+            try {
+                return exchange(kept, request, limit);
+            } catch (EOFException | SocketException e) {
+                // The server closed the idle connection, so try a new one.
+                if (limit.over()) {
+                    throw e;
+                }
+            }
+        }
+        KeptConnection fresh = opener.open(limit);
+        try {
+            return exchange(fresh, request, limit);
+        } catch (IOException e) {
+            throw CallErrors.afterConnecting(e);
+        }
+    }
+
+    private RemoteResponse exchange(
+            KeptConnection connection, RemoteRequest request, TimeLimit limit) throws IOException {
+        boolean answered = false;
+        try {
+            limit.guard(connection);
+            connection.write(request, authority);
+            ResponseReader.Head head = connection.reader().head();
+            RemoteResponse answer =
+                    new RemoteResponse(this, connection, limit, request.method(), head);
+            answered = true;
+            return answer;
+        } finally {
+            if (!answered) {
+                connection.close();
+            }
+        }
+    }
+
+    private synchronized @Nullable KeptConnection takeIdle() {
+        for (KeptConnection next = idle.pollLast(); next != null; next = idle.pollLast()) {
+            if (next.idleNanos() < MAX_IDLE_NANOS) {
+                return next;
+            }
+            next.close();
+        }
+        return null;
+    }
+
+    /** Keeps a connection that is free again. */
+    synchronized void keep(KeptConnection connection) {
+        if (closed || idle.size() >= MAX_IDLE) {
+            connection.close();
+            return;
+        }
+        connection.idle();
+        idle.addLast(connection);
+    }
+
+    /** Closes the idle connections; running calls close theirs when they end. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        idle.forEach(KeptConnection::close);
+        idle.clear();
+    }
+}

@@ -1,0 +1,55 @@
+package io.jarnetes.net.dial;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Opens blocking sockets. Failures are in Go's words, and begin with {@code dial}. */
+public final class SocketDialer {
+    private SocketDialer() {}
+
+    /**
+     * Connects to the first address of the host that accepts.
+     *
+     * @param host a name or an address; empty for this machine
+     * @param limit for all its addresses together, after the system has looked them up
+     */
+    public static Socket tcp(String host, int port, Duration limit) throws IOException {
+        return tcp(DialRules.lookUp(host, port), limit);
+    }
+
+    /** Connects to the first address that accepts; there must be at least one address. */
+    public static Socket tcp(List<InetSocketAddress> addresses, Duration limit) throws IOException {
+        long endNanos = System.nanoTime() + limit.toNanos();
+        List<IOException> failures = new ArrayList<>();
+        for (InetSocketAddress address : addresses) {
+            Socket socket = new Socket();
+            try {
+                socket.setTcpNoDelay(true);
+                socket.setKeepAlive(true);
+                int left = addresses.size() - failures.size();
+                socket.connect(address, DialRules.shareMillis(endNanos - System.nanoTime(), left));
+                return socket;
+            } catch (IOException e) {
+                socket.close();
+                failures.add(DialRules.failure(address, e));
+            }
+        }
+        throw failures.getFirst();
+    }
+
+    /** Connects to a Unix domain socket. */
+    public static SocketChannel unix(String path) throws IOException {
+        UnixDomainSocketAddress address = UnixDomainSocketAddress.of(path);
+        try {
+            return SocketChannel.open(address);
+        } catch (IOException e) {
+            throw DialRules.failure(address, e);
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.jarnetes.net.proxy;
+
+import io.jarnetes.net.HeaderRules;
+import io.jarnetes.net.client.RemoteRequest;
+import io.jarnetes.net.client.RemoteResponse;
+import io.jarnetes.net.client.RemoteServer;
+import io.jarnetes.net.server.ResponseClosedException;
+import io.jarnetes.net.server.ResponseWriter;
+import io.jarnetes.net.server.WebRequest;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Forwards one request to another server, and streams the response back. */
+public final class ReverseProxy {
+    private static final int BUFFER_BYTES = 16 * 1024;
+    private static final int SWITCHED = 101;
+
+    /**
+     * Headers that belong to one connection (RFC 9110, section 7.6.1), or are credentials for the
+     * proxy.
+     */
+    private static final Set<String> NOT_FORWARDED =
+            Set.of(
+                    "authorization",
+                    "connection",
+                    "content-length",
+                    "expect",
+                    "host",
+                    "keep-alive",
+                    "proxy-authenticate",
+                    "proxy-authorization",
+                    "proxy-connection",
+                    "te",
+                    "trailer",
+                    "transfer-encoding",
+                    "upgrade");
+
+    private ReverseProxy() {}
+
+    /**
+     * Returns when the response has ended, or after an upgrade when one side has closed.
+     *
+     * @param added the proxy's own headers, which the client can't take away by naming them in
+     *     {@code Connection}
+     * @param time the limit of the whole call; zero for no limit
+     * @throws IOException if there is no response; nothing has been sent to the client then
+     * @throws ResponseClosedException if the response was cut off; the caller must not end it
+     */
+    public static void forward(
+            RemoteServer server,
+            WebRequest request,
+            List<Map.Entry<String, String>> added,
+            Duration time,
+            ResponseWriter client)
+            throws IOException {
+        List<Map.Entry<String, String>> headers = endToEnd(request.headers());
+        String upgrade = request.header("Upgrade");
+        if (!upgrade.isEmpty()) {
+            headers.add(Map.entry("Connection", "Upgrade"));
+            headers.add(Map.entry("Upgrade", upgrade));
+        }
+        headers.addAll(added);
+        boolean harmless = Set.of("GET", "HEAD", "OPTIONS").contains(request.method());
+        RemoteRequest sent =
+                new RemoteRequest(
+                        request.method(), request.target(), headers, request.body(), harmless);
+        try (RemoteResponse response = server.send(sent, time)) {
+            if (response.status() == SWITCHED && upgrade.isEmpty()) {
+                throw new IOException("the server switched protocols without being asked to");
+            }
+            // A watch ends with its client, even while the other server sends nothing.
+            client.onClose(response::close);
+            pass(response, client);
+        }
+    }
+
+    private static void pass(RemoteResponse response, ResponseWriter client) {
+        try {
+            if (response.status() == SWITCHED) {
+                client.tunnel(response.headers(), response.in(), response.out());
+            } else {
+                stream(response, client);
+            }
+        } catch (IOException e) {
+            // The client must not take a partial response for a complete one.
+            throw new ResponseClosedException(
+                    "the other server's response was cut off: " + e.getMessage());
+        }
+    }
+
+    private static void stream(RemoteResponse response, ResponseWriter client) throws IOException {
+        List<Map.Entry<String, String>> headers = endToEnd(response.headers());
+        String length = response.header("Content-Length");
+        if (!length.isEmpty() && response.header("Transfer-Encoding").isEmpty()) {
+            headers.add(Map.entry("Content-Length", length));
+        }
+        client.start(response.status(), headers);
+        client.flush();
+        byte[] buffer = new byte[BUFFER_BYTES];
+        InputStream body = response.body();
+        for (int read = body.read(buffer); read >= 0; read = body.read(buffer)) {
+            client.write(Arrays.copyOf(buffer, read));
+            client.flush();
+        }
+        client.end();
+    }
+
+    private static List<Map.Entry<String, String>> endToEnd(
+            List<Map.Entry<String, String>> headers) {
+        Set<String> dropped = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        dropped.addAll(NOT_FORWARDED);
+        for (String name :
+                String.join(",", HeaderRules.all(headers, "Connection")).split(",", -1)) {
+            dropped.add(name.strip());
+        }
+        List<Map.Entry<String, String>> kept = new ArrayList<>(headers);
+        kept.removeIf(each -> dropped.contains(each.getKey()));
+        return kept;
+    }
+}

@@ -1,0 +1,129 @@
+package io.jarnetes.net.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.jarnetes.base.tls.OpenSsl;
+import io.jarnetes.base.tls.Tls;
+import io.jarnetes.net.TestServers;
+import io.jarnetes.net.server.ResponseWriter;
+import io.jarnetes.net.server.WebRequest;
+import io.netty.handler.ssl.ClientAuth;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Timeout(180)
+class UrlClientTest {
+    @AutoClose private final TestServers servers = new TestServers();
+
+    private static void describe(WebRequest request, ResponseWriter response) {
+        response.sendText(
+                200,
+                "text/plain",
+                String.join(
+                        "|",
+                        request.method(),
+                        request.target(),
+                        request.header("Authorization"),
+                        new String(request.body(), UTF_8)));
+    }
+
+    private static URI at(int port) {
+        return URI.create("http://127.0.0.1:" + port);
+    }
+
+    private URI redirecting(int status, String location) throws IOException {
+        return at(
+                servers.serve((request, response) -> {
+                    response.start(status, List.of(Map.entry("Location", location)));
+                    response.end();
+                }));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"307, PUT|/b||body", "303, GET|/b||"})
+    void aRedirectToAnotherServerLosesTheCredentials(int status, String expected)
+            throws IOException {
+        URI first = redirecting(status, at(servers.serve(UrlClientTest::describe)) + "/b");
+        try (UrlClient client = new UrlClient(List.of())) {
+            WholeResponse response =
+                    client.send(
+                            "PUT",
+                            first,
+                            Map.of("Authorization", "secret"),
+                            "body".getBytes(UTF_8),
+                            Duration.ZERO);
+            assertThat(response.text(UTF_8)).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void stopsAfterTenRedirects() throws IOException {
+        String url = redirecting(302, "/").toString().replace("//", "//user:secret@");
+        try (UrlClient client = new UrlClient(List.of())) {
+            assertThatThrownBy(() -> client.get(url, ""))
+                    .hasMessage(
+                            "Get \"%s\": stopped after 10 redirects", url.replace("secret", "***"));
+        }
+    }
+
+    @Test
+    void aProxyGetsTheWholeUrl() throws IOException {
+        String url = at(servers.serve(UrlClientTest::describe)) + "/a?b";
+        try (UrlClient client =
+                new UrlClient(List.of(), at(servers.serve(UrlClientTest::describe)))) {
+            assertThat(client.get(url, "").text(UTF_8)).isEqualTo("GET|" + url + "||");
+        }
+    }
+
+    @Test
+    void httpsGoesThroughATunnelOfTheProxy(@TempDir Path dir) throws Exception {
+        OpenSsl.certificate(
+                dir,
+                "s",
+                "EC -pkeyopt ec_paramgen_curve:P-256",
+                "s",
+                3,
+                "subjectAltName=IP:127.0.0.1");
+        Tls.Identity identity = Tls.Identity.read(dir.resolve("s.crt"), dir.resolve("s.key"));
+        int port =
+                servers.serve(
+                        Tls.server(identity, List.of(), ClientAuth.NONE), UrlClientTest::describe);
+        try (ExecutorService threads = Executors.newCachedThreadPool();
+                ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+                UrlClient client = new UrlClient(identity.chain(), at(proxy.getLocalPort()))) {
+            var response =
+                    threads.submit(() -> client.get("https://127.0.0.1:" + port + "/a", "key"));
+            try (Socket from = proxy.accept();
+                    Socket to = new Socket("127.0.0.1", port)) {
+                assertThat(TestServers.readUntil(from, "\r\n\r\n"))
+                        .startsWith("CONNECT 127.0.0.1:" + port + " HTTP/1.1")
+                        .doesNotContain("key");
+                from.getOutputStream().write("HTTP/1.1 200 OK\r\n\r\n".getBytes(UTF_8));
+                var _ =
+                        threads.submit(
+                                () -> from.getInputStream().transferTo(to.getOutputStream()));
+                var _ =
+                        threads.submit(
+                                () -> to.getInputStream().transferTo(from.getOutputStream()));
+                assertThat(response.get().text(UTF_8)).isEqualTo("GET|/a|key|");
+            }
+        }
+    }
+}
