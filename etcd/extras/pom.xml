@@ -18,6 +18,10 @@
     </dependency>
     <dependency>
       <groupId>io.jarnetes</groupId>
+      <artifactId>net</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
       <artifactId>etcd-server</artifactId>
     </dependency>
     <dependency>

@@ -87,7 +87,7 @@ public final class ControllerManager implements AutoCloseable {
             this.serving =
                     server == null
                             ? null
-                            : ServingEndpoint.start(server, NAME, client, this::healthy, log);
+                            : ServingEndpoint.start(server, client, this::healthy, log);
         } catch (IOException | RuntimeException e) {
             closeClients();
             throw e;

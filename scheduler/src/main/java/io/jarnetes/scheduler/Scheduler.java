@@ -91,8 +91,7 @@ public final class Scheduler implements AutoCloseable {
             this.serving =
                     server == null
                             ? null
-                            : ServingEndpoint.start(
-                                    server, NAME, client, () -> !lost.isDone(), log);
+                            : ServingEndpoint.start(server, client, () -> !lost.isDone(), log);
         } catch (IOException | RuntimeException e) {
             closeClients();
             throw e;

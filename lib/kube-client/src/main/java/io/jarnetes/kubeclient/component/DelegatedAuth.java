@@ -7,7 +7,6 @@ import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.access.TokenReview;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Asks the apiserver whose bearer token this is, and whether that user may read a path. */
@@ -25,11 +24,11 @@ final class DelegatedAuth {
         this.client = client;
     }
 
-    Verdict check(@Nullable String authorization, String path) {
+    Verdict check(String authorization, String path) {
         try {
             String user = "system:anonymous";
             List<String> groups = List.of("system:unauthenticated");
-            if (authorization != null && authorization.startsWith("Bearer ")) {
+            if (authorization.startsWith("Bearer ")) {
                 TokenReview review = review(authorization.substring("Bearer ".length()).strip());
                 if (!review.authenticated()) {
                     return status(401, "Unauthorized", "Unauthorized");

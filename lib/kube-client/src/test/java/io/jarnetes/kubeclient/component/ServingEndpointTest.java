@@ -30,7 +30,6 @@ class ServingEndpointTest {
                 ServingEndpoint endpoint =
                         ServingEndpoint.start(
                                 new ServingConfig("127.0.0.1", 0, null, null, Tls.Protocol.DEFAULT),
-                                "kube-scheduler",
                                 nobody,
                                 healthy::get,
                                 Log.none());
@@ -63,7 +62,6 @@ class ServingEndpointTest {
                 ServingEndpoint endpoint =
                         ServingEndpoint.start(
                                 new ServingConfig("127.0.0.1", 0, null, null, newest),
-                                "kube-scheduler",
                                 nobody,
                                 () -> true,
                                 Log.none())) {
