@@ -187,6 +187,12 @@
       </dependency>
       <dependency>
         <groupId>io.jarnetes</groupId>
+        <artifactId>etcd-rpc</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
         <artifactId>etcd-raft</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -34,6 +34,10 @@
     </dependency>
     <dependency>
       <groupId>io.jarnetes</groupId>
+      <artifactId>etcd-rpc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
       <artifactId>etcd-server</artifactId>
       <scope>test</scope>
     </dependency>
@@ -45,6 +49,17 @@
     <dependency>
       <groupId>io.jarnetes</groupId>
       <artifactId>base</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-netty</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
+      <artifactId>etcd-rpc</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

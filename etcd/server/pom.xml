@@ -37,10 +37,6 @@
       <artifactId>etcd-rpc</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-netty</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http</artifactId>
     </dependency>
@@ -78,6 +74,17 @@
     <dependency>
       <groupId>io.jarnetes</groupId>
       <artifactId>base</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-netty</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
+      <artifactId>etcd-rpc</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -41,5 +41,36 @@
 
   <build>
     <finalName>bench</finalName>
+    <plugins>
+      <plugin>
+        <!-- The load generators use grpc-java's transport, which the one jar doesn't have. -->
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <includes>
+                  <include>io.grpc:grpc-netty</include>
+                  <include>io.grpc:grpc-core</include>
+                  <include>io.grpc:grpc-util</include>
+                  <include>io.perfmark:perfmark-api</include>
+                  <include>com.google.code.gson:gson</include>
+                  <include>io.netty:netty-handler-proxy</include>
+                  <include>io.netty:netty-codec-socks</include>
+                </includes>
+              </artifactSet>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+              </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 </project>

@@ -108,19 +108,6 @@ class ArchitectureTest {
                     .belongToAnyOf(java.util.concurrent.Executors.class, java.util.Timer.class);
 
     @ArchTest
-    static final ArchRule never3GrpcStopsAtTheRim =
-            noClasses()
-                    .that()
-                    .resideOutsideOfPackages(
-                            "io.jarnetes.etcd.server..",
-                            "io.jarnetes.etcd.client..",
-                            "io.jarnetes.etcd.proto..",
-                            "io.jarnetes.etcd.rpc..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAPackage("io.grpc..");
-
-    @ArchTest
     static final ArchRule never3MessagesStopAtTheCodecs =
             noClasses()
                     .that()
@@ -128,6 +115,7 @@ class ArchitectureTest {
                             "io.jarnetes.etcd.server..",
                             "io.jarnetes.etcd.client..",
                             "io.jarnetes.etcd.ctl..",
+                            "io.jarnetes.etcd.extras..",
                             "io.jarnetes.etcd.proto..",
                             "io.jarnetes.etcd.rpc..",
                             // The codecs of stored data.

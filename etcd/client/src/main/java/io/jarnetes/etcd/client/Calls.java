@@ -3,10 +3,12 @@ package io.jarnetes.etcd.client;
 import com.google.protobuf.MessageLite;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import io.jarnetes.etcd.client.grpc.Call;
 import io.jarnetes.etcd.client.grpc.Endpoints;
+import io.jarnetes.etcd.client.grpc.MemberCall;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
+import io.jarnetes.etcd.rpc.wire.Framing;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -18,9 +20,6 @@ final class Calls {
     private static final long FIRST_BACKOFF_MILLIS = 20;
     private static final long MAX_BACKOFF_MILLIS = 500;
     private static final int ATTEMPTS_A_BACKOFF = 6;
-
-    /** The largest request that Go's client sends. */
-    private static final int GO_MAX_REQUEST_BYTES = 2 << 20;
 
     private final Endpoints endpoints;
     private final Duration timeout;
@@ -72,7 +71,8 @@ final class Calls {
     }
 
     /** The future of one request, which makes as many calls as that needs. */
-    private final class Attempts<Q, R, T> extends CompletableFuture<T> implements Call.Listener<R> {
+    private final class Attempts<Q, R, T> extends CompletableFuture<T>
+            implements MemberCall.Listener<R> {
         private final MethodDescriptor<Q, R> method;
         private final Q request;
         private final Function<R, T> result;
@@ -80,7 +80,7 @@ final class Calls {
         private final long deadlineNanos = System.nanoTime() + timeout.toNanos();
         private int made;
         private @Nullable R answer;
-        private volatile @Nullable Call<Q, R> call;
+        private volatile @Nullable MemberCall<Q, R> call;
 
         Attempts(
                 MethodDescriptor<Q, R> method, Q request, Function<R, T> result, boolean readOnly) {
@@ -97,7 +97,7 @@ final class Calls {
             made++;
             answer = null;
             try {
-                var options = new Call.Options(deadlineNanos - System.nanoTime(), false);
+                var options = new MemberCall.Options(deadlineNanos - System.nanoTime(), Map.of());
                 call = endpoints.start(method, request, options, this);
                 passOnCancellation();
             } catch (RuntimeException | Error e) {
@@ -114,7 +114,7 @@ final class Calls {
         }
 
         private void passOnCancellation() {
-            Call<Q, R> current = call;
+            MemberCall<Q, R> current = call;
             if (current != null && isCancelled()) {
                 current.cancel("cancelled by the caller");
             }
@@ -165,10 +165,10 @@ final class Calls {
         private Status explained(Status status) {
             if (status.getCode() == Status.Code.RESOURCE_EXHAUSTED
                     && request instanceof MessageLite message
-                    && message.getSerializedSize() > GO_MAX_REQUEST_BYTES) {
+                    && message.getSerializedSize() > Framing.GO_MAX_SEND_BYTES) {
                 return status.withDescription(
-                        "trying to send message larger than max (%s vs. %s)"
-                                .formatted(message.getSerializedSize(), GO_MAX_REQUEST_BYTES));
+                        Framing.tooLargeToSend(
+                                message.getSerializedSize(), Framing.GO_MAX_SEND_BYTES));
             }
             return status;
         }

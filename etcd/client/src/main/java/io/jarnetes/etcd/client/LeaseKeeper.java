@@ -1,7 +1,7 @@
 package io.jarnetes.etcd.client;
 
 import io.grpc.Status;
-import io.jarnetes.etcd.client.grpc.Call;
+import io.jarnetes.etcd.client.grpc.MemberCall;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseKeepAliveRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseKeepAliveResponse;
@@ -114,13 +114,13 @@ public final class LeaseKeeper implements AutoCloseable {
         return LeaseKeepAliveRequest.newBuilder().setID(id).build();
     }
 
-    private final class Stream implements Call.Listener<LeaseKeepAliveResponse> {
-        private final Call<LeaseKeepAliveRequest, LeaseKeepAliveResponse> call =
+    private final class Stream implements MemberCall.Listener<LeaseKeepAliveResponse> {
+        private final MemberCall<LeaseKeepAliveRequest, LeaseKeepAliveResponse> call =
                 calls.endpoints()
                         .start(
                                 LeaseGrpc.getLeaseKeepAliveMethod(),
                                 request(),
-                                Call.Options.WITH_LEADER,
+                                MemberCall.Options.WITH_LEADER,
                                 this);
 
         @Override

@@ -1,7 +1,7 @@
 package io.jarnetes.etcd.client;
 
 import io.grpc.Status;
-import io.jarnetes.etcd.client.grpc.Call;
+import io.jarnetes.etcd.client.grpc.MemberCall;
 import io.jarnetes.etcd.client.kv.Header;
 import io.jarnetes.etcd.proto.etcdserverpb.AlarmMember;
 import io.jarnetes.etcd.proto.etcdserverpb.AlarmRequest;
@@ -124,12 +124,12 @@ public final class MaintenanceClient {
                 .start(
                         MaintenanceGrpc.getSnapshotMethod(),
                         SnapshotRequest.getDefaultInstance(),
-                        Call.Options.DEFAULT,
+                        MemberCall.Options.DEFAULT,
                         new SnapshotListener(sink, done));
         return done;
     }
 
-    private static final class SnapshotListener implements Call.Listener<SnapshotResponse> {
+    private static final class SnapshotListener implements MemberCall.Listener<SnapshotResponse> {
         private final Consumer<byte[]> sink;
         private final CompletableFuture<String> done;
         private String version = "";

@@ -1,8 +1,8 @@
 package io.jarnetes.etcd.client;
 
 import io.grpc.Status;
-import io.jarnetes.etcd.client.grpc.Call;
 import io.jarnetes.etcd.client.grpc.Endpoints;
+import io.jarnetes.etcd.client.grpc.MemberCall;
 import io.jarnetes.etcd.client.kv.KeyValue;
 import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
@@ -26,7 +26,7 @@ public final class RangeParts implements AutoCloseable {
     private final Duration timeout;
     // The received messages, followed by the final status of the call.
     private final BlockingQueue<Object> received = new LinkedBlockingQueue<>();
-    private final Call<RangeRequest, RangeStreamResponse> call;
+    private final MemberCall<RangeRequest, RangeStreamResponse> call;
 
     RangeParts(Endpoints endpoints, RangeRequest request, Duration timeout) {
         this.timeout = timeout;
@@ -34,7 +34,7 @@ public final class RangeParts implements AutoCloseable {
                 endpoints.start(
                         KVGrpc.getRangeStreamMethod(),
                         request,
-                        Call.Options.DEFAULT,
+                        MemberCall.Options.DEFAULT,
                         new Listener());
     }
 
@@ -74,7 +74,7 @@ public final class RangeParts implements AutoCloseable {
         call.cancel("the reader of the range was closed");
     }
 
-    private final class Listener implements Call.Listener<RangeStreamResponse> {
+    private final class Listener implements MemberCall.Listener<RangeStreamResponse> {
         @Override
         public void onMessage(RangeStreamResponse message) {
             received.add(message);

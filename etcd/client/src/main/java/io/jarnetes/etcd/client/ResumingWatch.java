@@ -2,7 +2,7 @@ package io.jarnetes.etcd.client;
 
 import io.grpc.Status;
 import io.jarnetes.etcd.client.WatchListener.Event;
-import io.jarnetes.etcd.client.grpc.Call;
+import io.jarnetes.etcd.client.grpc.MemberCall;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchCreateRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchCreateRequest.FilterType;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchGrpc;
@@ -198,15 +198,15 @@ final class ResumingWatch implements WatchClient.Watch {
     }
 
     /** One stream; passes everything it receives to the session. */
-    private final class Stream implements Call.Listener<WatchResponse> {
-        private final Call<WatchRequest, WatchResponse> call =
+    private final class Stream implements MemberCall.Listener<WatchResponse> {
+        private final MemberCall<WatchRequest, WatchResponse> call =
                 calls.endpoints()
                         .start(
                                 WatchGrpc.getWatchMethod(),
                                 WatchRequest.newBuilder().setCreateRequest(createRequest()).build(),
                                 options.requireLeader()
-                                        ? Call.Options.WITH_LEADER
-                                        : Call.Options.DEFAULT,
+                                        ? MemberCall.Options.WITH_LEADER
+                                        : MemberCall.Options.DEFAULT,
                                 this);
         private boolean created;
 

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.grpc.Status;
 import io.jarnetes.base.TestPorts;
 import io.jarnetes.etcd.client.EtcdException.Code;
-import io.jarnetes.etcd.client.grpc.Call;
 import io.jarnetes.etcd.client.grpc.Endpoints;
+import io.jarnetes.etcd.client.grpc.MemberCall;
 import io.jarnetes.etcd.client.kv.Keys;
 import io.jarnetes.etcd.client.kv.Op;
 import io.jarnetes.etcd.client.kv.OpResult;
@@ -250,7 +250,8 @@ class CallsTest {
                 readUpTo(socket, '~');
                 socket.getOutputStream().write(NOT_FOUND);
                 assertThat(failure(put))
-                        .hasMessageStartingWith("the answer isn't gRPC: HTTP status 404");
+                        .hasMessageStartingWith(
+                                "unexpected HTTP status code received from server: 404");
                 assertThat(failure(put).code()).isEqualTo(Code.UNIMPLEMENTED);
             }
         }
@@ -270,8 +271,8 @@ class CallsTest {
     @Test
     void aCallWhoseResponseCannotBeTakenIsNotRepeated() throws Exception {
         CompletableFuture<Status> end = new CompletableFuture<>();
-        Call.Listener<PutResponse> listener =
-                new Call.Listener<>() {
+        MemberCall.Listener<PutResponse> listener =
+                new MemberCall.Listener<>() {
                     @Override
                     public void onMessage(PutResponse response) {
                         throw new OutOfMemoryError("too large");
@@ -286,7 +287,7 @@ class CallsTest {
             endpoints.start(
                     KVGrpc.getPutMethod(),
                     PutRequest.getDefaultInstance(),
-                    Call.Options.DEFAULT,
+                    MemberCall.Options.DEFAULT,
                     listener);
             member.puts.next().answer(DONE);
             Status status = end.get(1, TimeUnit.MINUTES);

@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.rpc;
 
+import io.jarnetes.etcd.rpc.wire.Timeouts;
 import io.netty.channel.EventLoop;
 import java.util.Collection;
 import java.util.List;
@@ -15,12 +16,9 @@ public final class Deadlines {
     /** A call may end this late, so that close deadlines share one check. */
     private static final long PRECISION_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    /** The time-out of a call that has none. */
-    public static final long NEVER = Long.MAX_VALUE;
-
     /** A call that may have a deadline. */
     public interface Timed {
-        /** How long it may still take, or {@link #NEVER}. */
+        /** How long it may still take, or {@link Timeouts#NEVER}. */
         long nanosLeft(long now);
 
         void expired();
@@ -40,14 +38,16 @@ public final class Deadlines {
         this.calls = calls;
     }
 
-    /** What is left of a time-out, which may be {@link #NEVER}. */
+    /** What is left of a time-out, which may be {@link Timeouts#NEVER}. */
     public static long left(long timeoutNanos, long began, long now) {
-        return timeoutNanos == NEVER ? NEVER : timeoutNanos - (now - began);
+        return timeoutNanos == Timeouts.NEVER ? Timeouts.NEVER : timeoutNanos - (now - began);
     }
 
-    /** Makes sure that the calls are checked after that time, unless it is {@link #NEVER}. */
+    /**
+     * Makes sure that the calls are checked after that time, unless it is {@link Timeouts#NEVER}.
+     */
     public void checkAfter(long nanos, long now) {
-        if (nanos == NEVER) {
+        if (nanos == Timeouts.NEVER) {
             return;
         }
         if (timer == null || nanos < timerNanos - (now - timerSet) - PRECISION_NANOS) {

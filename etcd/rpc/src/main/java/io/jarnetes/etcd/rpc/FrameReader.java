@@ -1,5 +1,7 @@
 package io.jarnetes.etcd.rpc;
 
+import io.jarnetes.etcd.rpc.wire.HeaderSink;
+import io.jarnetes.etcd.rpc.wire.Http2;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -16,8 +18,6 @@ import java.util.Arrays;
 
 /** Cuts the bytes of a connection into frames, with Netty's parser. */
 public final class FrameReader {
-    /** The same limit as in Go's gRPC. Tokens of identity providers can be long. */
-    public static final int MAX_HEADER_BYTES = 16 << 20;
 
     private static final byte[] NO_BYTES = {};
 
@@ -28,15 +28,6 @@ public final class FrameReader {
     private byte[] partial = NO_BYTES;
 
     private boolean stopped;
-
-    /** Gets the headers while they are decoded, which saves building a map for each block. */
-    public interface HeaderSink {
-        /** A new block begins. */
-        void clear();
-
-        /** Most headers come from HPACK's tables, where Netty keeps their strings. */
-        void add(CharSequence name, CharSequence value);
-    }
 
     /** Gets the frames. Their headers are in the {@link HeaderSink}. */
     public abstract static class Listener extends Http2FrameAdapter {
@@ -85,7 +76,7 @@ public final class FrameReader {
                 };
         this.parser =
                 new DefaultHttp2FrameReader(
-                        new DefaultHttp2HeadersDecoder(false, MAX_HEADER_BYTES) {
+                        new DefaultHttp2HeadersDecoder(false, Http2.MAX_HEADER_BYTES) {
                             @Override
                             protected Http2Headers newHeaders() {
                                 sink.clear();

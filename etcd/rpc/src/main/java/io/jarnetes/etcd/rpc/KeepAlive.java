@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.rpc;
 
+import io.jarnetes.etcd.rpc.wire.Silence;
 import io.netty.channel.EventLoop;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;

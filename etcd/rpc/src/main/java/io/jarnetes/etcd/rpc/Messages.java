@@ -6,6 +6,7 @@ import com.google.protobuf.MessageLite;
 import io.grpc.Drainable;
 import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
+import io.jarnetes.etcd.rpc.wire.Framing;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
@@ -22,20 +23,12 @@ import java.util.Objects;
  * marshallers would copy them through streams.
  */
 public final class Messages {
-    /** A message on the wire begins with a flag for compression and four bytes for its length. */
-    public static final int PREFIX_BYTES = 5;
-
     /** Larger messages go into direct buffers, so that the garbage collector doesn't copy them. */
     private static final int SMALL_BYTES = 16 << 10;
 
     private static final int PIECE_BYTES = 256 << 10;
 
     private Messages() {}
-
-    /** Go's text for a request over the limit. */
-    public static String tooLarge(long bytes, int maxBytes) {
-        return "grpc: received message larger than max (" + bytes + " vs. " + maxBytes + ")";
-    }
 
     /**
      * @param marshaller one of protobuf's
@@ -59,8 +52,9 @@ public final class Messages {
             if (content instanceof MessageLite message) {
                 int size = message.getSerializedSize();
                 if (size <= SMALL_BYTES) {
-                    byte[] bytes = prefixed(size, size);
-                    message.writeTo(CodedOutputStream.newInstance(bytes, PREFIX_BYTES, size));
+                    byte[] bytes = Framing.prefixed(size, size);
+                    message.writeTo(
+                            CodedOutputStream.newInstance(bytes, Framing.PREFIX_BYTES, size));
                     return List.of(Unpooled.wrappedBuffer(bytes));
                 }
             }
@@ -75,22 +69,15 @@ public final class Messages {
     private static List<ByteBuf> drain(InputStream in, ByteBufAllocator allocator)
             throws IOException {
         int size = in.available();
-        Pieces out = new Pieces((long) PREFIX_BYTES + size, allocator);
+        Pieces out = new Pieces((long) Framing.PREFIX_BYTES + size, allocator);
         try {
-            out.write(prefixed(size, 0));
+            out.write(Framing.prefixed(size, 0));
             ((Drainable) in).drainTo(out);
             return out.pieces;
         } catch (IOException | RuntimeException | Error e) {
             out.pieces.forEach(ByteBuf::release);
             throw e;
         }
-    }
-
-    /** The prefix of a message, and room for that many bytes after it. */
-    private static byte[] prefixed(int size, int room) {
-        byte[] bytes = new byte[PREFIX_BYTES + room];
-        Frames.putInt(bytes, 1, size);
-        return bytes;
     }
 
     private static final class Pieces extends OutputStream {

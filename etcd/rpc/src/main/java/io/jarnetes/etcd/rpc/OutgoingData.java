@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.rpc;
 
+import io.jarnetes.etcd.rpc.wire.SendWindow;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.List;

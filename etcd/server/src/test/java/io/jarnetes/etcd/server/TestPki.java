@@ -25,13 +25,13 @@ import org.bouncycastle.operator.ContentSigner;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** Creates certificate authorities, and files with their certificates. */
-final class TestPki {
+public final class TestPki {
     private static final Base64.Encoder LINES =
             Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII));
 
     private TestPki() {}
 
-    static CertificateAuthority authority(String name) {
+    public static CertificateAuthority authority(String name) {
         return CertificateAuthority.create(
                 name,
                 false,
@@ -42,12 +42,12 @@ final class TestPki {
     }
 
     /** Writes a certificate for these hosts and its key, for use as client and as server. */
-    static void identity(CertificateAuthority ca, Path cert, Path key, String... hosts)
+    public static void identity(CertificateAuthority ca, Path cert, Path key, String... hosts)
             throws IOException {
         identity(ca, Profiles.etcdPeer(List.of(hosts)), cert, key);
     }
 
-    static void identity(CertificateAuthority ca, Profile profile, Path cert, Path key)
+    public static void identity(CertificateAuthority ca, Profile profile, Path cert, Path key)
             throws IOException {
         KeyPair keys = Algorithm.ECDSA_P256.generate();
         X509Certificate leaf = ca.issue(profile, keys.getPublic(), Duration.ofDays(1));
@@ -59,7 +59,7 @@ final class TestPki {
         replace(cert, pem(leaf));
     }
 
-    static void bundle(Path file, CertificateAuthority... authorities) throws IOException {
+    public static void bundle(Path file, CertificateAuthority... authorities) throws IOException {
         StringBuilder all = new StringBuilder();
         for (CertificateAuthority ca : authorities) {
             all.append(pem(ca.certificate()));

@@ -11,7 +11,7 @@ import java.util.Objects;
  * @param host a name or an IP address, without brackets
  * @param authority the host and the port, as in a URL
  */
-record Address(boolean secure, String host, int port, String authority) {
+public record Address(boolean secure, String host, int port, String authority) {
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
 

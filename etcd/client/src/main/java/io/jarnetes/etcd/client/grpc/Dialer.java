@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** Opens the connections of one client, and closes them all at its end. */
 final class Dialer {
@@ -22,28 +21,26 @@ final class Dialer {
     private static final int TIMEOUT_SECONDS = 20;
 
     private final EventLoop loop;
-    private final @Nullable SslContext tls;
-    private final Duration keepAlive;
+    private final DialOptions options;
     private final Runnable onRoom;
     private final ChannelGroup channels;
 
-    /** For the last two parameters, see {@link Connection}. */
-    Dialer(EventLoop loop, @Nullable SslContext tls, Duration keepAlive, Runnable onRoom) {
+    /** For the last parameter, see {@link MemberConnection}. */
+    Dialer(EventLoop loop, DialOptions options, Runnable onRoom) {
         this.loop = loop;
-        this.tls = tls;
-        this.keepAlive = keepAlive;
+        this.options = options;
         this.onRoom = onRoom;
         this.channels = new DefaultChannelGroup(loop, true);
     }
 
-    Future<Connection> dial(Address member) {
-        Promise<Connection> result = loop.newPromise();
+    Future<MemberConnection> dial(Address member) {
+        Promise<MemberConnection> result = loop.newPromise();
         loop.execute(() -> connect(member, result));
         return result;
     }
 
-    private void connect(Address member, Promise<Connection> result) {
-        Promise<Connection> greeted = loop.newPromise();
+    private void connect(Address member, Promise<MemberConnection> result) {
+        Promise<MemberConnection> greeted = loop.newPromise();
         CompletableFuture<Channel> connected =
                 new ChannelDialer(loop, Duration.ofSeconds(TIMEOUT_SECONDS))
                         .dial(
@@ -73,7 +70,7 @@ final class Dialer {
             }
             connected.cancel(false);
             connected.thenAccept(Channel::close);
-            if (Tls.retryAfter(tls, done.cause())) {
+            if (Tls.retryAfter(options.tls(), done.cause())) {
                 connect(member, result);
             } else {
                 result.setFailure(done.cause());
@@ -81,17 +78,17 @@ final class Dialer {
         });
     }
 
-    private void setUp(Channel channel, Address member, Promise<Connection> greeted) {
+    private void setUp(Channel channel, Address member, Promise<MemberConnection> greeted) {
         channels.add(channel);
         if (!channel.isOpen()) {
             throw new IllegalStateException("the client is closed");
         }
         if (member.secure()) {
-            SslContext context = Objects.requireNonNull(tls);
+            SslContext context = Objects.requireNonNull(options.tls());
             channel.pipeline()
                     .addLast(context.newHandler(channel.alloc(), member.host(), member.port()));
         }
-        channel.pipeline().addLast(new Connection(channel, member, keepAlive, greeted, onRoom));
+        channel.pipeline().addLast(new MemberConnection(channel, member, options, greeted, onRoom));
     }
 
     /** Closes all connections; those that are still being dialled close when they connect. */

@@ -9,7 +9,7 @@ final class Endpoint {
     private final Address address;
     private final Dialer dialer;
     private final Runnable onDialed;
-    private @Nullable Connection connection;
+    private @Nullable MemberConnection connection;
     private boolean dialing;
     private @Nullable Status failure;
     private boolean tried;
@@ -25,7 +25,7 @@ final class Endpoint {
     }
 
     /** Null unless the member takes calls, now or once others have ended. */
-    @Nullable Connection connection() {
+    @Nullable MemberConnection connection() {
         if (connection != null && connection.isRetired()) {
             connection = null;
         }
@@ -50,7 +50,7 @@ final class Endpoint {
             return;
         }
         dialing = true;
-        Future<Connection> dialed = dialer.dial(address);
+        Future<MemberConnection> dialed = dialer.dial(address);
         dialed.addListener(done -> {
             dialing = false;
             connection = dialed.getNow();

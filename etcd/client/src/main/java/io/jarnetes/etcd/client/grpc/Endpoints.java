@@ -42,8 +42,9 @@ public final class Endpoints implements AutoCloseable {
 
     private final EventLoop loop;
     private final Dialer dialer;
+    private final int maxReceiveBytes;
     private final List<Endpoint> members;
-    private final Queue<Call<?, ?>> waiting = new ArrayDeque<>();
+    private final Queue<MemberCall<?, ?>> waiting = new ArrayDeque<>();
     private final Deadlines deadlines;
     private @Nullable Future<?> nextLook;
     private boolean lookScheduled;
@@ -57,11 +58,16 @@ public final class Endpoints implements AutoCloseable {
      * @param keepAlive after this much silence a member with open calls is pinged
      */
     public Endpoints(List<URI> urls, @Nullable SslContext tls, Duration keepAlive, EventLoop loop) {
+        this(urls.stream().map(Address::of).toList(), DialOptions.of(tls, keepAlive), loop);
+    }
+
+    public Endpoints(List<Address> addresses, DialOptions options, EventLoop loop) {
         this.loop = loop;
-        this.dialer = new Dialer(loop, tls, keepAlive, this::lookSoon);
+        this.maxReceiveBytes = options.maxReceiveBytes();
+        this.dialer = new Dialer(loop, options, this::lookSoon);
         this.members =
-                urls.stream()
-                        .map(url -> new Endpoint(Address.of(url), dialer, this::dialed))
+                addresses.stream()
+                        .map(address -> new Endpoint(address, dialer, this::dialed))
                         .toList();
         this.deadlines = new Deadlines(loop, waiting);
     }
@@ -74,13 +80,16 @@ public final class Endpoints implements AutoCloseable {
     /**
      * Begins a call with its first request. On the event loop, the listener hears nothing before
      * this has returned.
+     *
+     * @param request null to begin without one; the caller then ends the requests itself
      */
-    public <Q, R> Call<Q, R> start(
+    public <Q, R> MemberCall<Q, R> start(
             MethodDescriptor<Q, R> method,
-            Q request,
-            Call.Options options,
-            Call.Listener<R> listener) {
-        Call<Q, R> call = new Call<>(this, method, request, options, listener);
+            @Nullable Q request,
+            MemberCall.Options options,
+            MemberCall.Listener<R> listener) {
+        MemberCall<Q, R> call =
+                new MemberCall<>(this, method, request, options, maxReceiveBytes, listener);
         if (!onLoop(() -> add(call))) {
             call.close(CLOSED, false);
         }
@@ -88,7 +97,7 @@ public final class Endpoints implements AutoCloseable {
     }
 
     /** Returns false if the loop has ended, which has closed all connections and their calls. */
-    boolean onLoop(Runnable task) {
+    public boolean onLoop(Runnable task) {
         try {
             loop.execute(task);
             return true;
@@ -97,7 +106,7 @@ public final class Endpoints implements AutoCloseable {
         }
     }
 
-    private void add(Call<?, ?> call) {
+    private void add(MemberCall<?, ?> call) {
         if (isClosed()) {
             call.close(CLOSED, false);
             return;
@@ -112,7 +121,7 @@ public final class Endpoints implements AutoCloseable {
     }
 
     /** Forgets a call that has ended while it waited. */
-    void forget(Call<?, ?> call) {
+    void forget(MemberCall<?, ?> call) {
         waiting.remove(call);
     }
 
@@ -131,9 +140,9 @@ public final class Endpoints implements AutoCloseable {
     }
 
     /** Returns false if the call has to wait. */
-    private boolean place(Call<?, ?> call, long now) {
+    private boolean place(MemberCall<?, ?> call, long now) {
         if (call.nanosLeft(now) <= 0) {
-            call.close(Call.TOO_LATE, false);
+            call.close(MemberCall.TOO_LATE, false);
             return true;
         }
         if (!call.method().getType().serverSendsOneMessage()
@@ -142,7 +151,7 @@ public final class Endpoints implements AutoCloseable {
             return false;
         }
         for (int tried = 0; tried < members.size(); tried++) {
-            Connection connection = members.get(turn).connection();
+            MemberConnection connection = members.get(turn).connection();
             turn = (turn + 1) % members.size();
             if (connection != null && connection.hasRoom()) {
                 connection.start(call, now);
@@ -161,7 +170,7 @@ public final class Endpoints implements AutoCloseable {
     }
 
     private void failAll(Status status) {
-        for (Call<?, ?> call = waiting.poll(); call != null; call = waiting.poll()) {
+        for (MemberCall<?, ?> call = waiting.poll(); call != null; call = waiting.poll()) {
             call.close(status, false);
         }
     }
@@ -184,7 +193,7 @@ public final class Endpoints implements AutoCloseable {
         long now = System.nanoTime();
         dial(now);
         for (int left = waiting.size(); left > 0; left--) {
-            Call<?, ?> call = waiting.remove();
+            MemberCall<?, ?> call = waiting.remove();
             if (!place(call, now)) {
                 waiting.add(call);
             }

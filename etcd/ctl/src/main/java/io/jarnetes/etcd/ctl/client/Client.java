@@ -3,15 +3,17 @@ package io.jarnetes.etcd.ctl.client;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import io.jarnetes.base.tls.SocketTls;
-import io.jarnetes.etcd.ctl.rpc.Call;
-import io.jarnetes.etcd.ctl.rpc.Code;
-import io.jarnetes.etcd.ctl.rpc.Connection;
+import io.jarnetes.etcd.ctl.rpc.BlockingCall;
+import io.jarnetes.etcd.ctl.rpc.BlockingConnection;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.rpc.RpcException;
 import io.jarnetes.etcd.proto.MetadataNames;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthenticateRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthenticateResponse;
-import java.time.Duration;
+import io.jarnetes.etcd.rpc.wire.Code;
+import io.jarnetes.etcd.rpc.wire.Framing;
+import io.jarnetes.etcd.rpc.wire.Silence;
+import io.jarnetes.etcd.rpc.wire.Timeouts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,14 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Calls a cluster. */
 public final class Client implements AutoCloseable {
-    /** The largest request that upstream's Go client sends by default. */
-    private static final int MAX_SEND_BYTES = 2 << 20;
 
     private static final int MAX_ATTEMPTS = 100;
     private static final long BACKOFF_MILLIS = 25;
-
-    /** grpc-go's shortest time between keep-alive pings. */
-    private static final Duration LEAST_QUIET = Duration.ofSeconds(10);
 
     private static final String USER_EMPTY = "etcdserver: user name is empty";
     private static final List<String> TOKEN_ERRORS =
@@ -51,13 +48,13 @@ public final class Client implements AutoCloseable {
         this.config = config;
         this.log = log;
         List<Endpoint> endpoints = config.endpoints().stream().map(Endpoint::parse).toList();
-        Duration quiet = config.keepAliveTime();
+
         connections =
                 new Connections(
                         endpoints,
                         new Dialer(
                                 security(config, endpoints.getFirst()),
-                                quiet.compareTo(LEAST_QUIET) < 0 ? LEAST_QUIET : quiet,
+                                Silence.clientInterval(config.keepAliveTime()),
                                 config.keepAliveTimeout()));
         target =
                 "etcd-endpoints://0x%x/%s"
@@ -115,7 +112,7 @@ public final class Client implements AutoCloseable {
         byte[] bytes = request.toByteArray();
         for (int attempt = 0; ; attempt++) {
             pause(attempt, deadline);
-            Connection connection = null;
+            BlockingConnection connection = null;
             try {
                 connection = connections.next(deadline);
                 checkSize(bytes.length);
@@ -130,8 +127,8 @@ public final class Client implements AutoCloseable {
     }
 
     private <R> R attempt(
-            Connection connection, Method<R> method, byte[] request, Deadline deadline) {
-        try (Call call = connection.start(method.path(), metadata(false), deadline)) {
+            BlockingConnection connection, Method<R> method, byte[] request, Deadline deadline) {
+        try (BlockingCall call = connection.start(method.path(), metadata(false), deadline)) {
             call.send(request, true);
             byte[] answer = call.receive();
             if (answer == null) {
@@ -143,9 +140,7 @@ public final class Client implements AutoCloseable {
             int most = config.maxReceiveBytes();
             if (most > 0 && answer.length > most) {
                 throw new RpcException(
-                        Code.RESOURCE_EXHAUSTED,
-                        "grpc: received message larger than max (%d vs. %d)"
-                                .formatted(answer.length, most));
+                        Code.RESOURCE_EXHAUSTED, Framing.tooLarge(answer.length, most));
             }
             return method.parser().parseFrom(answer);
         } catch (InvalidProtocolBufferException e) {
@@ -155,11 +150,9 @@ public final class Client implements AutoCloseable {
     }
 
     private void checkSize(int bytes) {
-        int most = config.maxSendBytes() > 0 ? config.maxSendBytes() : MAX_SEND_BYTES;
+        int most = config.maxSendBytes() > 0 ? config.maxSendBytes() : Framing.GO_MAX_SEND_BYTES;
         if (bytes > most) {
-            throw new RpcException(
-                    Code.RESOURCE_EXHAUSTED,
-                    "trying to send message larger than max (%d vs. %d)".formatted(bytes, most));
+            throw new RpcException(Code.RESOURCE_EXHAUSTED, Framing.tooLargeToSend(bytes, most));
         }
     }
 
@@ -175,8 +168,7 @@ public final class Client implements AutoCloseable {
         long jitter = ThreadLocalRandom.current().nextLong(-BACKOFF_MILLIS / 10, 3);
         long nanos = TimeUnit.MILLISECONDS.toNanos(BACKOFF_MILLIS + jitter);
         if (deadline.leftNanos() < nanos) {
-            throw ClientException.of(
-                    new RpcException(Code.DEADLINE_EXCEEDED, "context deadline exceeded"));
+            throw ClientException.of(new RpcException(Timeouts.exceeded()));
         }
         LockSupport.parkNanos(nanos);
     }
@@ -202,7 +194,8 @@ public final class Client implements AutoCloseable {
      * @param deadline the deadline for the whole stream
      * @throws ClientException if no member can be reached in time
      */
-    public Call stream(String name, boolean needsLeader, Deadline connected, Deadline deadline) {
+    public BlockingCall stream(
+            String name, boolean needsLeader, Deadline connected, Deadline deadline) {
         try {
             return connections
                     .next(connected)

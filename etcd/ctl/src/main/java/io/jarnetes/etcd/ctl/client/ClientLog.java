@@ -2,7 +2,7 @@ package io.jarnetes.etcd.ctl.client;
 
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.log.ZapLog;
-import io.jarnetes.etcd.ctl.rpc.Connection;
+import io.jarnetes.etcd.ctl.rpc.BlockingConnection;
 import io.jarnetes.etcd.ctl.rpc.RpcException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ public final class ClientLog {
 
     void failed(
             String target,
-            @Nullable Connection connection,
+            @Nullable BlockingConnection connection,
             String method,
             int attempt,
             RpcException failure) {

@@ -1,9 +1,9 @@
 package io.jarnetes.etcd.ctl.client;
 
-import io.jarnetes.etcd.ctl.rpc.Code;
-import io.jarnetes.etcd.ctl.rpc.Connection;
+import io.jarnetes.etcd.ctl.rpc.BlockingConnection;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.rpc.RpcException;
+import io.jarnetes.etcd.rpc.wire.Code;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ final class Connections implements AutoCloseable {
 
     private final List<Endpoint> endpoints;
     private final Dialer dialer;
-    private final List<Connection> open = new ArrayList<>();
+    private final List<BlockingConnection> open = new ArrayList<>();
     private int dialling;
     private int turn;
     private boolean closed;
@@ -38,10 +38,10 @@ final class Connections implements AutoCloseable {
      *
      * @throws RpcException if there is none by the deadline
      */
-    Connection next(Deadline deadline) {
+    BlockingConnection next(Deadline deadline) {
         Duration pause = FIRST_PAUSE;
         while (true) {
-            Connection connection = current();
+            BlockingConnection connection = current();
             if (connection != null) {
                 return connection;
             }
@@ -65,14 +65,14 @@ final class Connections implements AutoCloseable {
         }
     }
 
-    private synchronized @Nullable Connection current() {
+    private synchronized @Nullable BlockingConnection current() {
         open.removeIf(connection -> !connection.isOpen());
         return open.isEmpty() ? null : open.get(turn++ % open.size());
     }
 
-    private @Nullable Connection dial(Endpoint endpoint, Deadline deadline) {
+    private @Nullable BlockingConnection dial(Endpoint endpoint, Deadline deadline) {
         try {
-            Connection connection = dialer.dial(endpoint, deadline);
+            BlockingConnection connection = dialer.dial(endpoint, deadline);
             synchronized (this) {
                 if (!closed) {
                     open.add(connection);
@@ -90,7 +90,7 @@ final class Connections implements AutoCloseable {
     }
 
     /** Connects to all members; returns null if none can be reached. */
-    private @Nullable Connection dialAll(Deadline deadline) {
+    private @Nullable BlockingConnection dialAll(Deadline deadline) {
         synchronized (this) {
             if (dialling == 0) {
                 dialling = endpoints.size();
@@ -147,7 +147,7 @@ final class Connections implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        open.forEach(Connection::close);
+        open.forEach(BlockingConnection::close);
         open.clear();
     }
 }

@@ -2,7 +2,7 @@ package io.jarnetes.etcd.ctl.client;
 
 import io.jarnetes.base.tls.SocketTls;
 import io.jarnetes.base.tls.TlsFailures;
-import io.jarnetes.etcd.ctl.rpc.Connection;
+import io.jarnetes.etcd.ctl.rpc.BlockingConnection;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.rpc.Wire;
 import io.jarnetes.net.dial.DialRules;
@@ -32,7 +32,7 @@ record Dialer(@Nullable SocketTls tls, Duration quiet, Duration patience) {
     /**
      * @throws DialException if the member can't be reached by then
      */
-    Connection dial(Endpoint endpoint, Deadline deadline) {
+    BlockingConnection dial(Endpoint endpoint, Deadline deadline) {
         Wire wire;
         try {
             wire = wire(endpoint, deadline, "h2");
@@ -40,7 +40,7 @@ record Dialer(@Nullable SocketTls tls, Duration quiet, Duration patience) {
             throw new DialException("transport: " + e.getMessage());
         }
         try {
-            return new Connection(wire, quiet, patience, deadline.atMost(LONGEST));
+            return new BlockingConnection(wire, quiet, patience, deadline.atMost(LONGEST));
         } catch (IOException e) {
             throw new DialException("error reading server preface: " + TlsFailures.text(e));
         }

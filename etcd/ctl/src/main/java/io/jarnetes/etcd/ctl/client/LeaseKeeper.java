@@ -1,12 +1,12 @@
 package io.jarnetes.etcd.ctl.client;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.jarnetes.etcd.ctl.rpc.Call;
-import io.jarnetes.etcd.ctl.rpc.Code;
+import io.jarnetes.etcd.ctl.rpc.BlockingCall;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.rpc.RpcException;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseKeepAliveRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseKeepAliveResponse;
+import io.jarnetes.etcd.rpc.wire.Code;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -19,7 +19,7 @@ public final class LeaseKeeper implements AutoCloseable {
 
     private final Client client;
     private final long id;
-    private @Nullable Call call;
+    private @Nullable BlockingCall call;
     private long dueNanos;
     private Deadline end;
 
@@ -87,7 +87,7 @@ public final class LeaseKeeper implements AutoCloseable {
     }
 
     private LeaseKeepAliveResponse renew(Deadline deadline) {
-        Call current = call;
+        BlockingCall current = call;
         if (current == null) {
             current = client.stream(NAME, true, deadline, Deadline.NEVER);
             call = current;

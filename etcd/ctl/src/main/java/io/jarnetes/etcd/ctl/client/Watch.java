@@ -1,14 +1,14 @@
 package io.jarnetes.etcd.ctl.client;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.jarnetes.etcd.ctl.rpc.Call;
-import io.jarnetes.etcd.ctl.rpc.Code;
+import io.jarnetes.etcd.ctl.rpc.BlockingCall;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.rpc.RpcException;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchCreateRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchProgressRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchResponse;
+import io.jarnetes.etcd.rpc.wire.Code;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ public final class Watch implements AutoCloseable {
     private final Client client;
     private final WatchCreateRequest request;
     private long nextRevision;
-    private volatile @Nullable Call call;
+    private volatile @Nullable BlockingCall call;
     private volatile boolean closed;
 
     /** The watch is opened by the first call of {@link #next}. */
@@ -66,7 +66,7 @@ public final class Watch implements AutoCloseable {
     }
 
     private WatchResponse receive() {
-        Call current = call;
+        BlockingCall current = call;
         if (current == null) {
             current = client.stream(NAME, true, Deadline.NEVER, Deadline.NEVER);
             WatchRequest.Builder create =
@@ -90,7 +90,7 @@ public final class Watch implements AutoCloseable {
 
     /** Requests a progress report. */
     public void requestProgress() {
-        Call current = call;
+        BlockingCall current = call;
         if (current != null) {
             current.send(
                     WatchRequest.newBuilder()
@@ -104,7 +104,7 @@ public final class Watch implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        Call current = call;
+        BlockingCall current = call;
         if (current != null) {
             current.close();
         }

@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.ctl.rpc;
 
+import io.jarnetes.etcd.rpc.wire.Timeouts;
 import java.time.Duration;
 
 /**
@@ -20,7 +21,7 @@ public record Deadline(long nanos, boolean finite) {
      * #NEVER}.
      */
     public long leftNanos() {
-        return finite ? nanos - System.nanoTime() : Long.MAX_VALUE;
+        return finite ? nanos - System.nanoTime() : Timeouts.NEVER;
     }
 
     public boolean passed() {

@@ -2,6 +2,7 @@ package io.jarnetes.etcd.ctl.rpc;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.jarnetes.etcd.rpc.wire.Http2;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,10 +11,7 @@ import java.util.Map;
 
 /** Decodes the header blocks of one connection, which share a table of earlier headers. */
 final class HeaderDecoder {
-    /** The initial size of the table on both sides, which this side never changes. */
-    private static final int TABLE_BYTES = 4096;
 
-    private static final int ENTRY_OVERHEAD_BYTES = 32;
     private static final int MAX_INTEGER_BITS = 28;
 
     /** RFC 7541, appendix A. */
@@ -83,14 +81,14 @@ final class HeaderDecoder {
 
     private record Entry(String name, String value) {
         int size() {
-            return name.length() + value.length() + ENTRY_OVERHEAD_BYTES;
+            return name.length() + value.length() + Http2.TABLE_ENTRY_BYTES;
         }
     }
 
     /** The dynamic table, newest entry first. */
     private final List<Entry> table = new ArrayList<>();
 
-    private int limit = TABLE_BYTES;
+    private int limit = Http2.DEFAULT_TABLE_BYTES;
     private int size;
     private byte[] block = new byte[0];
     private int at;
@@ -106,7 +104,7 @@ final class HeaderDecoder {
                 Entry entry = entry(integer(7));
                 headers.put(entry.name(), entry.value());
             } else if ((first & 0xe0) == 0x20) {
-                limit = Math.min(integer(5), TABLE_BYTES);
+                limit = Math.min(integer(5), Http2.DEFAULT_TABLE_BYTES);
                 shrink();
             } else {
                 boolean remembered = (first & 0x40) != 0;

@@ -1,5 +1,8 @@
 package io.jarnetes.etcd.ctl.rpc;
 
+import io.jarnetes.etcd.rpc.wire.Code;
+import io.jarnetes.etcd.rpc.wire.Refusal;
+
 /** A call ended with another status than OK; the message is the status's description. */
 public final class RpcException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -8,6 +11,10 @@ public final class RpcException extends RuntimeException {
     public RpcException(Code code, String description) {
         super(description, null, false, false);
         this.code = code;
+    }
+
+    public RpcException(Refusal refusal) {
+        this(refusal.code(), refusal.description());
     }
 
     public Code code() {

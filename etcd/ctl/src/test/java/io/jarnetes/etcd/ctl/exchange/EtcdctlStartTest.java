@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
-import io.jarnetes.etcd.ctl.rpc.Call;
-import io.jarnetes.etcd.ctl.rpc.Connection;
+import io.jarnetes.etcd.ctl.rpc.BlockingCall;
+import io.jarnetes.etcd.ctl.rpc.BlockingConnection;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.rpc.Wire;
 import java.net.Socket;
@@ -94,8 +94,8 @@ class EtcdctlStartTest {
         Place place = Place.cluster(folder, 1).getFirst();
         try (Server server = Server.start(ServerProgram.ours("3.6"), place);
                 Socket socket = new Socket("127.0.0.1", place.clientPort());
-                Connection connection =
-                        new Connection(
+                BlockingConnection connection =
+                        new BlockingConnection(
                                 new Wire(
                                         socket.getInputStream(),
                                         socket.getOutputStream(),
@@ -106,7 +106,7 @@ class EtcdctlStartTest {
                                 Duration.ofHours(-1),
                                 Duration.ofMinutes(30),
                                 Deadline.in(Duration.ofMinutes(1)));
-                Call call =
+                BlockingCall call =
                         connection.start(
                                 "/etcdserverpb.Maintenance/Status",
                                 Map.of(),

@@ -1,6 +1,7 @@
 package io.jarnetes.etcd.extras.discovery;
 
 import io.jarnetes.base.log.Log;
+import io.jarnetes.etcd.client.grpc.DialOptions;
 import io.jarnetes.etcd.extras.discovery.Registry.Registered;
 import io.jarnetes.etcd.extras.discovery.TokenDiscovery.Login;
 import io.jarnetes.etcd.extras.proxy.Backend;
@@ -92,10 +93,10 @@ public final class ClusterDiscovery {
                 tls.isGiven() || !service.plain() || backends.stream().anyMatch(Backend::secure);
         return new Members(
                 backends,
-                new Members.Options(
+                new DialOptions(
                         secure ? tls.context("--discovery-cacert", "h2") : null,
                         Integer.MAX_VALUE,
-                        service.ping(),
+                        Members.ping(service.ping()),
                         service.pingTimeout(),
                         false),
                 runtime.loops());

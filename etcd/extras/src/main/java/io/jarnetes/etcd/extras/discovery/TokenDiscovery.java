@@ -10,7 +10,6 @@ import io.grpc.stub.AbstractBlockingStub;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.jarnetes.base.log.Log;
-import io.jarnetes.etcd.proto.MetadataNames;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthenticateRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
@@ -22,6 +21,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.WatchGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchResponse;
 import io.jarnetes.etcd.proto.mvccpb.KeyValue;
+import io.jarnetes.etcd.rpc.MetadataKeys;
 import io.jarnetes.etcd.server.config.BootException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -80,7 +80,7 @@ final class TokenDiscovery extends Registry {
                         .build();
         Metadata headers = new Metadata();
         headers.put(
-                Metadata.Key.of(MetadataNames.TOKEN, Metadata.ASCII_STRING_MARSHALLER),
+                MetadataKeys.TOKEN,
                 answered(() -> timed(AuthGrpc.newBlockingStub(service)).authenticate(request))
                         .getToken());
         return ClientInterceptors.intercept(

@@ -5,6 +5,7 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.log.ZapLog;
+import io.jarnetes.etcd.client.grpc.DialOptions;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.grpc.GrpcLimits;
 import io.jarnetes.etcd.server.http.HttpListener;
@@ -130,10 +131,10 @@ final class GrpcProxyCommand implements ProxyProgram.Command {
                 Members members =
                         new Members(
                                 backends,
-                                new Members.Options(
+                                new DialOptions(
                                         dialled,
                                         maxReceive.get(),
-                                        ping.get(),
+                                        Members.ping(ping.get()),
                                         pingTimeout.get(),
                                         pingIdle.get()),
                                 runtime.loops())) {

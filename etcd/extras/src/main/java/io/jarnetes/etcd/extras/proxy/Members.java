@@ -3,28 +3,25 @@ package io.jarnetes.etcd.extras.proxy;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
-import io.grpc.ConnectivityState;
 import io.grpc.Context;
 import io.grpc.Contexts;
-import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
-import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.NettyChannelBuilder;
-import io.jarnetes.base.NettyTransport;
-import io.jarnetes.etcd.proto.MetadataNames;
+import io.jarnetes.etcd.client.grpc.Address;
+import io.jarnetes.etcd.client.grpc.DialOptions;
+import io.jarnetes.etcd.client.grpc.Endpoints;
+import io.jarnetes.etcd.rpc.MetadataKeys;
+import io.jarnetes.etcd.rpc.wire.Silence;
 import io.netty.channel.EventLoopGroup;
-import io.netty.handler.ssl.SslContext;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
 
 /** Calls the members in turn. A client's credentials are sent along with the calls made for it. */
 public final class Members extends Channel implements AutoCloseable {
@@ -33,48 +30,26 @@ public final class Members extends Channel implements AutoCloseable {
      * required.
      */
     private static final List<Metadata.Key<String>> FORWARDED =
-            List.of(
-                    Metadata.Key.of(MetadataNames.TOKEN, Metadata.ASCII_STRING_MARSHALLER),
-                    Metadata.Key.of(MetadataNames.AUTHORIZATION, Metadata.ASCII_STRING_MARSHALLER),
-                    Metadata.Key.of(MetadataNames.HAS_LEADER, Metadata.ASCII_STRING_MARSHALLER));
+            List.of(MetadataKeys.TOKEN, MetadataKeys.AUTHORIZATION, MetadataKeys.HAS_LEADER);
 
     private static final Context.Key<Metadata> CLIENT = Context.key("what the client said");
 
-    private final List<ManagedChannel> channels;
-    private final AtomicInteger turn = new AtomicInteger();
+    private final Endpoints endpoints;
 
-    /**
-     * Options for the connections to members.
-     *
-     * @param tls null for plain connections
-     * @param ping how often a connection is pinged; zero for never
-     */
-    public record Options(
-            @Nullable SslContext tls,
-            int maxReceiveBytes,
-            Duration ping,
-            Duration pingTimeout,
-            boolean pingIdle) {}
-
-    public Members(List<Backend> backends, Options options, EventLoopGroup loops) {
-        channels = backends.stream().map(b -> connect(b, options, loops)).toList();
+    public Members(List<Backend> backends, DialOptions options, EventLoopGroup loops) {
+        boolean secure = options.tls() != null;
+        endpoints =
+                new Endpoints(
+                        backends.stream()
+                                .map(to -> new Address(secure, to.host(), to.port(), to.address()))
+                                .toList(),
+                        options,
+                        loops.next());
     }
 
-    private static ManagedChannel connect(Backend to, Options options, EventLoopGroup loops) {
-        NettyChannelBuilder builder =
-                NettyChannelBuilder.forAddress(to.host(), to.port())
-                        .eventLoopGroup(loops)
-                        .channelType(NettyTransport.clientChannel(loops))
-                        .directExecutor()
-                        .maxInboundMessageSize(options.maxReceiveBytes());
-        if (options.ping().isPositive()) {
-            builder.keepAliveTime(options.ping().toMillis(), TimeUnit.MILLISECONDS)
-                    .keepAliveTimeout(options.pingTimeout().toMillis(), TimeUnit.MILLISECONDS)
-                    .keepAliveWithoutCalls(options.pingIdle());
-        }
-        return options.tls() == null
-                ? builder.usePlaintext().build()
-                : builder.sslContext(options.tls()).useTransportSecurity().build();
+    /** The time between pings for a flag's value, in which zero means never. */
+    public static Duration ping(Duration wanted) {
+        return wanted.isPositive() ? Silence.clientInterval(wanted) : Duration.ZERO;
     }
 
     /** Passes a client's metadata to the calls to members, and cancels them when its call ends. */
@@ -129,35 +104,22 @@ public final class Members extends Channel implements AutoCloseable {
         return said == null ? "" : said.get(FORWARDED.get(0)) + "\n" + said.get(FORWARDED.get(1));
     }
 
-    /** A connected member, or otherwise one that may soon be connected. */
-    private ManagedChannel next() {
-        int first = turn.getAndIncrement();
-        ManagedChannel hopeful = null;
-        for (int i = 0; i < channels.size(); i++) {
-            ManagedChannel channel = channels.get(Math.floorMod(first + i, channels.size()));
-            ConnectivityState state = channel.getState(true);
-            if (state == ConnectivityState.READY) {
-                return channel;
-            }
-            if (hopeful == null && state != ConnectivityState.TRANSIENT_FAILURE) {
-                hopeful = channel;
+    /** The metadata for a member: a call's own, and that of the current client. */
+    static Map<String, String> forwarded(Metadata own) {
+        Metadata said = CLIENT.get();
+        Map<String, String> all = new HashMap<>();
+        for (Metadata.Key<String> key : FORWARDED) {
+            String value = said != null && said.containsKey(key) ? said.get(key) : own.get(key);
+            if (value != null) {
+                all.put(key.name(), value);
             }
         }
-        return hopeful == null ? channels.get(Math.floorMod(first, channels.size())) : hopeful;
+        return all;
     }
 
     @Override
     public <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
-        Metadata said = CLIENT.get();
-        return new SimpleForwardingClientCall<>(next().newCall(method, options)) {
-            @Override
-            public void start(Listener<R> listener, Metadata headers) {
-                if (said != null) {
-                    headers.merge(said);
-                }
-                super.start(listener, headers);
-            }
-        };
+        return new StubCall<>(endpoints, method, options);
     }
 
     @Override
@@ -167,6 +129,6 @@ public final class Members extends Channel implements AutoCloseable {
 
     @Override
     public void close() {
-        channels.forEach(ManagedChannel::shutdownNow);
+        endpoints.close();
     }
 }

@@ -5,13 +5,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.jarnetes.base.Eventually;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.TestPorts;
 import io.jarnetes.etcd.extras.EtcdExtras;
+import io.jarnetes.etcd.proto.etcdserverpb.AuthEnableRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.AuthGrpc;
+import io.jarnetes.etcd.proto.etcdserverpb.AuthUserAddRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.AuthUserGrantRoleRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.AuthenticateRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.ClusterGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.DeleteRangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
@@ -32,8 +39,12 @@ import io.jarnetes.etcd.proto.etcdserverpb.WatchCreateRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchResponse;
+import io.jarnetes.etcd.rpc.MetadataKeys;
 import io.jarnetes.etcd.server.TestCluster;
+import io.jarnetes.etcd.server.TestPki;
 import io.jarnetes.etcd.server.program.EtcdProgram;
+import io.jarnetes.pki.Profile;
+import io.jarnetes.pki.Profiles;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.URI;
@@ -89,11 +100,15 @@ class GrpcProxyTest {
 
     /** Starts a proxy; returns its URL. */
     private URI proxy(String... more) throws Exception {
+        return proxyOf(cluster.endpoints().getFirst(), more);
+    }
+
+    private URI proxyOf(URI member, String... more) throws Exception {
         int port = TestPorts.take(1).getFirst();
         List<String> args = new ArrayList<>(List.of("grpc-proxy", "start"));
         args.add("--listen-addr=127.0.0.1:" + port);
         args.add("--advertise-client-url=127.0.0.1:" + port);
-        args.add("--endpoints=" + cluster.endpoints().getFirst());
+        args.add("--endpoints=" + member);
         args.addAll(List.of(more));
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
         CompletableFuture<Integer> status = new CompletableFuture<>();
@@ -363,6 +378,72 @@ class GrpcProxyTest {
                                                 .map(URI::getAuthority)
                                                 .sorted()
                                                 .toList()));
+    }
+
+    @Test
+    void aStreamOfSeveralWindowsArrivesButALargeResponseIsRefused() throws Exception {
+        ManagedChannel behind = connect(proxy("--max-recv-bytes=500000"));
+        for (int i = 0; i < 10; i++) {
+            KVGrpc.newBlockingStub(behind).put(put("k" + i, "x".repeat(1 << 20)));
+        }
+        long bytes = 0;
+        var parts =
+                MaintenanceGrpc.newBlockingStub(behind)
+                        .snapshot(SnapshotRequest.getDefaultInstance());
+        while (parts.hasNext()) {
+            bytes += parts.next().getBlob().size();
+        }
+        assertThat(bytes).isGreaterThan(10 << 20);
+        assertThatThrownBy(() -> get(behind, "k0", false))
+                .hasMessageStartingWith("RESOURCE_EXHAUSTED: grpc: received message larger");
+    }
+
+    @Test
+    void aClientsTokenReachesTheMember() throws Exception {
+        ManagedChannel behind = connect(proxy());
+        var auth = AuthGrpc.newBlockingStub(behind);
+        auth.userAdd(AuthUserAddRequest.newBuilder().setName("root").setPassword("p").build());
+        auth.userGrantRole(
+                AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root").build());
+        auth.authEnable(AuthEnableRequest.getDefaultInstance());
+        var login = AuthenticateRequest.newBuilder().setName("root").setPassword("p").build();
+        Metadata token = new Metadata();
+        token.put(MetadataKeys.TOKEN, auth.authenticate(login).getToken());
+        KVGrpc.newBlockingStub(behind)
+                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(token))
+                .put(put("a", "1"));
+        assertThatThrownBy(() -> get(behind, "a", false))
+                .hasMessageContaining("user name is empty");
+    }
+
+    /** Another proxy stands in for a member with TLS. */
+    @Test
+    void aMembersCertificateMustNameItsHost() throws Exception {
+        Path ca = dir.resolve("ca.crt");
+        Path cert = dir.resolve("member.crt");
+        Path key = dir.resolve("member.key");
+        var authority = TestPki.authority("ca");
+        TestPki.bundle(ca, authority);
+        TestPki.identity(authority, cert, key, "127.0.0.1");
+        URI named = proxy("--cert-file=" + cert, "--key-file=" + key);
+        assertThat(get(connect(proxyOf(named, "--cacert=" + ca)), "a", false)).isEqualTo("none");
+
+        Profile usual = Profiles.etcdPeer(List.of());
+        Profile elsewhere =
+                new Profile(
+                        usual.name(),
+                        usual.authority(),
+                        "other",
+                        List.of(),
+                        false,
+                        usual.usages(),
+                        List.of("other.invalid"));
+        TestPki.identity(authority, elsewhere, cert, key);
+        URI other = proxy("--cert-file=" + cert, "--key-file=" + key);
+        ManagedChannel strict = connect(proxyOf(other, "--cacert=" + ca));
+        assertThatThrownBy(() -> get(strict, "a", false)).hasMessageStartingWith("UNAVAILABLE");
+        assertThat(get(connect(proxyOf(other, "--insecure-skip-tls-verify")), "a", false))
+                .isEqualTo("none");
     }
 
     @Test

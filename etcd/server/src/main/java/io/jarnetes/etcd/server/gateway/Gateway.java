@@ -7,7 +7,9 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
-import io.jarnetes.etcd.rpc.Messages;
+import io.jarnetes.etcd.rpc.wire.Framing;
+import io.jarnetes.etcd.rpc.wire.Refusal;
+import io.jarnetes.etcd.rpc.wire.Timeouts;
 import io.jarnetes.etcd.server.exchange.Exchange;
 import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.exchange.Reply;
@@ -17,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Answers requests below {@code /v3/} by calling the gRPC services. */
@@ -141,7 +142,10 @@ public final class Gateway {
             return null;
         }
         String timeout = request.headers().getOrDefault("grpc-timeout", "");
-        if (!timeout.isEmpty() && !timeout.matches("[0-9]{1,8}[HMSmun]")) {
+        long nanos;
+        try {
+            nanos = Timeouts.parse(timeout);
+        } catch (Refusal e) {
             fail(
                     reply,
                     Status.INVALID_ARGUMENT.withDescription("invalid grpc-timeout: " + timeout));
@@ -152,23 +156,9 @@ public final class Gateway {
                         ? streamed(method, request, reply)
                         : single(method, request, reply);
         if (client != null && !timeout.isEmpty()) {
-            client.limit(reply, nanos(timeout));
+            client.limit(reply, nanos);
         }
         return client;
-    }
-
-    private static long nanos(String timeout) {
-        long count = Long.parseLong(timeout.substring(0, timeout.length() - 1));
-        TimeUnit unit =
-                switch (timeout.charAt(timeout.length() - 1)) {
-                    case 'H' -> TimeUnit.HOURS;
-                    case 'M' -> TimeUnit.MINUTES;
-                    case 'S' -> TimeUnit.SECONDS;
-                    case 'm' -> TimeUnit.MILLISECONDS;
-                    case 'u' -> TimeUnit.MICROSECONDS;
-                    default -> TimeUnit.NANOSECONDS;
-                };
-        return unit.toNanos(count);
     }
 
     private @Nullable GatewayClient single(Method method, GatewayRequest request, Reply reply) {
@@ -242,7 +232,7 @@ public final class Gateway {
     }
 
     private Status tooLarge(long size) {
-        return Status.RESOURCE_EXHAUSTED.withDescription(Messages.tooLarge(size, maxMessageBytes));
+        return Status.RESOURCE_EXHAUSTED.withDescription(Framing.tooLarge(size, maxMessageBytes));
     }
 
     private static GatewayClient call(Method method, GatewayRequest request, Reply reply) {

@@ -8,9 +8,13 @@ import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.jarnetes.etcd.rpc.Deadlines;
-import io.jarnetes.etcd.rpc.IncomingMessages;
+import io.jarnetes.etcd.rpc.GrpcStatus;
 import io.jarnetes.etcd.rpc.Messages;
-import io.jarnetes.etcd.rpc.Refusal;
+import io.jarnetes.etcd.rpc.wire.Code;
+import io.jarnetes.etcd.rpc.wire.Framing;
+import io.jarnetes.etcd.rpc.wire.IncomingMessages;
+import io.jarnetes.etcd.rpc.wire.ReceiveWindow;
+import io.jarnetes.etcd.rpc.wire.Refusal;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.Http2Error;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +44,7 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements Deadlines.Timed {
     private boolean halfClosed;
     private boolean toldHalfClosed;
 
-    /** Bytes that the client has sent since its window was last widened. */
-    private int received;
+    private final ReceiveWindow received = new ReceiveWindow(ReceiveWindow.SERVER_BYTES);
 
     GrpcCall(
             GrpcConnection connection,
@@ -87,10 +90,10 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements Deadlines.Timed {
      * @param counted the bytes that count against the window, which includes padding
      */
     void data(ByteBuf data, int counted, boolean last) {
-        received += counted;
+        received.add(counted);
         if (halfClosed) {
             connection.reset(stream, Http2Error.STREAM_CLOSED);
-        } else if (received > GrpcConnection.WINDOW_BYTES) {
+        } else if (received.isExceeded()) {
             connection.reset(stream, Http2Error.FLOW_CONTROL_ERROR);
         } else {
             halfClosed = last;
@@ -102,13 +105,13 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements Deadlines.Timed {
 
     private void read(ByteBuf data) {
         try {
-            requests.add(data);
+            requests.add(data.nioBuffer());
             if (halfClosed) {
                 requests.end();
             }
             tell(false);
         } catch (Refusal e) {
-            fail(e.status());
+            fail(GrpcStatus.of(e));
         }
     }
 
@@ -156,7 +159,7 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements Deadlines.Timed {
             }
             tellRequests(service);
         } catch (Refusal e) {
-            fail(e.status());
+            fail(GrpcStatus.of(e));
         } catch (RuntimeException | Error e) {
             crashed(e);
         } finally {
@@ -178,9 +181,8 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements Deadlines.Timed {
         if (halfClosed && !toldHalfClosed) {
             toldHalfClosed = true;
             service.onHalfClose();
-        } else if (!halfClosed && received >= GrpcConnection.WINDOW_UPDATE_BYTES) {
+        } else if (!halfClosed) {
             connection.widenWindow(stream, received);
-            received = 0;
         }
     }
 
@@ -189,7 +191,7 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements Deadlines.Timed {
             return Messages.parse(getMethodDescriptor().getRequestMarshaller(), bytes);
         } catch (InvalidProtocolBufferException e) {
             throw new Refusal(
-                    Status.INTERNAL, "grpc: error unmarshalling request: " + e.getMessage());
+                    Code.INTERNAL, "grpc: error unmarshalling request: " + e.getMessage());
         }
     }
 
@@ -265,7 +267,7 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements Deadlines.Timed {
         for (int i = 0; i < pieces.size(); i++) {
             bytes += pieces.get(i).readableBytes();
         }
-        connection.server().traffic().sent().accept(bytes - Messages.PREFIX_BYTES);
+        connection.server().traffic().sent().accept(bytes - Framing.PREFIX_BYTES);
         if (responses.add(pieces)) {
             connection.outbox().add(this);
         }

@@ -5,17 +5,18 @@ import io.grpc.Grpc;
 import io.jarnetes.etcd.rpc.Deadlines;
 import io.jarnetes.etcd.rpc.FrameReader;
 import io.jarnetes.etcd.rpc.Frames;
-import io.jarnetes.etcd.rpc.IncomingMessages;
+import io.jarnetes.etcd.rpc.GrpcStatus;
 import io.jarnetes.etcd.rpc.KeepAlive;
-import io.jarnetes.etcd.rpc.Refusal;
-import io.jarnetes.etcd.rpc.SendWindow;
-import io.jarnetes.etcd.rpc.Silence;
+import io.jarnetes.etcd.rpc.wire.IncomingMessages;
+import io.jarnetes.etcd.rpc.wire.ReceiveWindow;
+import io.jarnetes.etcd.rpc.wire.Refusal;
+import io.jarnetes.etcd.rpc.wire.SendWindow;
+import io.jarnetes.etcd.rpc.wire.Silence;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Settings;
@@ -26,10 +27,6 @@ import java.util.Map;
 
 /** One client's HTTP/2 connection, after the preface: reads its frames and keeps its calls. */
 final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepAlive.Watched {
-    /** How much a client may send ahead, on the connection and on each call. */
-    static final int WINDOW_BYTES = 1 << 20;
-
-    static final int WINDOW_UPDATE_BYTES = WINDOW_BYTES / 4;
 
     /**
      * We stop reading when this much is unsent. Flow control limits only data, so a client that
@@ -57,7 +54,7 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepA
     private final KeepAlive keepAlive;
 
     private long readAt = System.nanoTime();
-    private int received;
+    private final ReceiveWindow received = new ReceiveWindow(ReceiveWindow.SERVER_BYTES);
     private int lastStream;
     private State state = State.OPEN;
 
@@ -76,7 +73,7 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepA
         this.limits = server.limits();
         this.attributes = attributesOf(channel);
         this.frames = new Frames(channel);
-        this.window = new SendWindow(channel);
+        this.window = new SendWindow(channel::isWritable);
         this.pings = new Pings(limits.minPingInterval());
         this.outbox = new Outbox(channel, frames, responseHeaders, window, pings);
         this.deadlines = new Deadlines(channel.eventLoop(), calls.values());
@@ -113,15 +110,8 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepA
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
-        Http2Settings settings =
-                new Http2Settings()
-                        .initialWindowSize(WINDOW_BYTES)
-                        .maxHeaderListSize(FrameReader.MAX_HEADER_BYTES);
-        if (limits.maxCalls() < Integer.MAX_VALUE) {
-            settings.maxConcurrentStreams(limits.maxCalls());
-        }
-        frames.settings(settings);
-        widenWindow(0, WINDOW_BYTES - Http2CodecUtil.DEFAULT_WINDOW_SIZE);
+        frames.serverGreeting(limits.maxCalls());
+        outbox.sendSoon();
         keepAlive.start();
     }
 
@@ -192,16 +182,20 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepA
                 call.data(Unpooled.EMPTY_BUFFER, 0, true);
             }
         } catch (Refusal e) {
-            frames.headers(stream, responseHeaders.trailersOnly(e.httpStatus(), e.status()), true);
+            frames.headers(
+                    stream, responseHeaders.trailersOnly(e.httpStatus(), GrpcStatus.of(e)), true);
             endRequests(stream, last);
             outbox.sendSoon();
         }
     }
 
     /** Lets the client send more; stream 0 is the connection. */
-    void widenWindow(int stream, int bytes) {
-        frames.windowUpdate(stream, bytes);
-        outbox.sendSoon();
+    void widenWindow(int stream, ReceiveWindow used) {
+        int grant = used.grant();
+        if (grant > 0) {
+            frames.windowUpdate(stream, grant);
+            outbox.sendSoon();
+        }
     }
 
     /** A call's trailers were written. */
@@ -214,12 +208,12 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepA
     /** After the trailers, tells the client to stop if it is still sending. */
     private void endRequests(int stream, boolean halfClosed) {
         if (!halfClosed) {
-            frames.reset(stream, Http2Error.NO_ERROR);
+            frames.reset(stream, Http2Error.NO_ERROR.code());
         }
     }
 
     void reset(int stream, Http2Error error) {
-        frames.reset(stream, error);
+        frames.reset(stream, error.code());
         outbox.sendSoon();
         cancel(stream);
     }
@@ -266,7 +260,7 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepA
     void goAway() {
         if (state == State.OPEN) {
             state = State.WARNED;
-            frames.goAway(Integer.MAX_VALUE, Http2Error.NO_ERROR, "graceful_stop");
+            frames.goAway(Integer.MAX_VALUE, Http2Error.NO_ERROR.code(), "graceful_stop");
             ping(GO_AWAY_PING, false);
         }
     }
@@ -280,7 +274,7 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepA
 
     private void close(Http2Error error, String why) {
         cancelAll();
-        frames.goAway(lastStream, error, why);
+        frames.goAway(lastStream, error.code(), why);
         frames.flushAndClose();
     }
 
@@ -301,11 +295,8 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepA
         public int onDataRead(
                 ChannelHandlerContext ctx, int stream, ByteBuf data, int padding, boolean last) {
             int counted = data.readableBytes() + padding;
-            received += counted;
-            if (received >= WINDOW_UPDATE_BYTES) {
-                widenWindow(0, received);
-                received = 0;
-            }
+            received.add(counted);
+            widenWindow(0, received);
             GrpcCall<?, ?> call = calls.get(stream);
             if (call != null) {
                 call.data(data, counted, last);
@@ -358,7 +349,7 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepA
         public void onPingAckRead(ChannelHandlerContext ctx, long data) {
             if (data == GO_AWAY_PING && state == State.WARNED) {
                 state = State.DRAINING;
-                frames.goAway(lastStream, Http2Error.NO_ERROR, "graceful_stop");
+                frames.goAway(lastStream, Http2Error.NO_ERROR.code(), "graceful_stop");
                 outbox.sendSoon();
                 closeIfDrained();
             }

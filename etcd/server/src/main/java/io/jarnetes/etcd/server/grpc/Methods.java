@@ -2,8 +2,8 @@ package io.jarnetes.etcd.server.grpc;
 
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.Status;
-import io.jarnetes.etcd.rpc.Refusal;
+import io.jarnetes.etcd.rpc.wire.Code;
+import io.jarnetes.etcd.rpc.wire.Refusal;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +30,7 @@ final class Methods {
     ServerMethodDefinition<?, ?> find(String path) throws Refusal {
         ServerMethodDefinition<?, ?> method = byPath.get(path);
         if (method == null) {
-            throw new Refusal(Status.UNIMPLEMENTED, whyUnknown(path));
+            throw new Refusal(Code.UNIMPLEMENTED, whyUnknown(path));
         }
         return method;
     }

@@ -1,7 +1,7 @@
 package io.jarnetes.etcd.server.grpc;
 
 import io.jarnetes.etcd.rpc.Frames;
-import io.jarnetes.etcd.rpc.SendWindow;
+import io.jarnetes.etcd.rpc.wire.SendWindow;
 import io.netty.channel.Channel;
 import java.util.ArrayDeque;
 import java.util.Queue;

@@ -1,6 +1,6 @@
 package io.jarnetes.etcd.server.grpc;
 
-import static io.jarnetes.etcd.rpc.Frames.PREFACE;
+import static io.jarnetes.etcd.rpc.wire.Http2.PREFACE;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandler;

@@ -1,24 +1,18 @@
 package io.jarnetes.etcd.server.grpc;
 
-import io.grpc.InternalMetadata;
 import io.grpc.Metadata;
-import io.grpc.Status;
-import io.jarnetes.etcd.rpc.Deadlines;
-import io.jarnetes.etcd.rpc.FrameReader;
-import io.jarnetes.etcd.rpc.Refusal;
+import io.jarnetes.etcd.proto.MetadataNames;
+import io.jarnetes.etcd.rpc.MetadataKeys;
+import io.jarnetes.etcd.rpc.wire.Code;
+import io.jarnetes.etcd.rpc.wire.ContentType;
+import io.jarnetes.etcd.rpc.wire.HeaderSink;
+import io.jarnetes.etcd.rpc.wire.Refusal;
+import io.jarnetes.etcd.rpc.wire.Timeouts;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.util.AsciiString;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** The headers of the call that a connection has read last. */
-final class RequestHeaders implements FrameReader.HeaderSink {
-    private static final int MAX_TIMEOUT_DIGITS = 8;
-    private static final String GRPC = "application/grpc";
-
-    /** Names and values in turn. */
-    private final List<byte[]> metadata = new ArrayList<>();
+final class RequestHeaders implements HeaderSink {
+    private Metadata metadata = new Metadata();
 
     private String path = "";
     private String method = "";
@@ -28,7 +22,7 @@ final class RequestHeaders implements FrameReader.HeaderSink {
 
     @Override
     public void clear() {
-        metadata.clear();
+        metadata = new Metadata();
         path = method = contentType = encoding = timeout = "";
     }
 
@@ -39,12 +33,15 @@ final class RequestHeaders implements FrameReader.HeaderSink {
             case ":method" -> method = value.toString();
             case "content-type" -> contentType = value.toString();
             case "grpc-encoding" -> encoding = value.toString();
-            case "grpc-timeout" -> timeout = value.toString();
-            case ":scheme", ":authority", "te", "user-agent", "grpc-accept-encoding" -> {}
-            default -> {
-                metadata.add(AsciiString.of(name).toByteArray());
-                metadata.add(AsciiString.of(value).toByteArray());
-            }
+            case Timeouts.HEADER -> timeout = value.toString();
+            case MetadataNames.TOKEN -> metadata.put(MetadataKeys.TOKEN, value.toString());
+            case MetadataNames.AUTHORIZATION ->
+                    metadata.put(MetadataKeys.AUTHORIZATION, value.toString());
+            case MetadataNames.HAS_LEADER ->
+                    metadata.put(MetadataKeys.HAS_LEADER, value.toString());
+            case MetadataNames.CLIENT_API_VERSION ->
+                    metadata.put(MetadataKeys.CLIENT_API_VERSION, value.toString());
+            default -> {}
         }
     }
 
@@ -52,23 +49,21 @@ final class RequestHeaders implements FrameReader.HeaderSink {
      * @throws Refusal with Go's text, unless this is a gRPC call in an encoding that we can read
      */
     void check() throws Refusal {
-        if (!contentType.equals(GRPC)
-                && !contentType.startsWith(GRPC + "+")
-                && !contentType.startsWith(GRPC + ";")) {
+        if (!ContentType.isGrpc(contentType)) {
             throw new Refusal(
-                    Status.INVALID_ARGUMENT,
+                    Code.INVALID_ARGUMENT,
                     "invalid gRPC request content-type \"" + contentType + "\"",
-                    HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE);
+                    HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE.code());
         }
         if (!method.equals("POST")) {
             throw new Refusal(
-                    Status.INTERNAL,
+                    Code.INTERNAL,
                     "Received a HEADERS frame with :method \"" + method + "\" which should be POST",
-                    HttpResponseStatus.METHOD_NOT_ALLOWED);
+                    HttpResponseStatus.METHOD_NOT_ALLOWED.code());
         }
         if (!encoding.isEmpty() && !encoding.equals("identity") && !isGzip()) {
             throw new Refusal(
-                    Status.UNIMPLEMENTED,
+                    Code.UNIMPLEMENTED,
                     "grpc: Decompressor is not installed for grpc-encoding \"" + encoding + "\"");
         }
     }
@@ -81,43 +76,13 @@ final class RequestHeaders implements FrameReader.HeaderSink {
         return encoding.equals("gzip");
     }
 
-    /** The other headers. Binary ones stay in base64; no service of etcd reads any. */
+    /** The headers that etcd's services read. */
     Metadata metadata() {
-        return metadata.isEmpty()
-                ? new Metadata()
-                : InternalMetadata.newMetadata(metadata.toArray(new byte[metadata.size()][]));
+        return metadata;
     }
 
-    /** How long the client waits for the call, or {@link Deadlines#NEVER}. */
+    /** How long the client waits for the call, or {@link Timeouts#NEVER}. */
     long timeoutNanos() throws Refusal {
-        if (timeout.isEmpty()) {
-            return Deadlines.NEVER;
-        }
-        int digits = timeout.length() - 1;
-        if (digits == 0 || digits > MAX_TIMEOUT_DIGITS) {
-            throw malformedTimeout();
-        }
-        TimeUnit unit =
-                switch (timeout.charAt(digits)) {
-                    case 'H' -> TimeUnit.HOURS;
-                    case 'M' -> TimeUnit.MINUTES;
-                    case 'S' -> TimeUnit.SECONDS;
-                    case 'm' -> TimeUnit.MILLISECONDS;
-                    case 'u' -> TimeUnit.MICROSECONDS;
-                    case 'n' -> TimeUnit.NANOSECONDS;
-                    default -> throw malformedTimeout();
-                };
-        try {
-            return unit.toNanos(Integer.parseUnsignedInt(timeout, 0, digits, 10));
-        } catch (NumberFormatException e) {
-            throw malformedTimeout();
-        }
-    }
-
-    private Refusal malformedTimeout() {
-        return new Refusal(
-                Status.INTERNAL,
-                "malformed grpc-timeout: \"" + timeout + "\"",
-                HttpResponseStatus.BAD_REQUEST);
+        return Timeouts.parse(timeout);
     }
 }

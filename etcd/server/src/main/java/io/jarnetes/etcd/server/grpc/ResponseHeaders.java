@@ -1,8 +1,9 @@
 package io.jarnetes.etcd.server.grpc;
 
 import io.grpc.Status;
-import io.jarnetes.etcd.rpc.HeaderTable;
-import io.jarnetes.etcd.rpc.StatusText;
+import io.jarnetes.etcd.rpc.wire.ContentType;
+import io.jarnetes.etcd.rpc.wire.HeaderTable;
+import io.jarnetes.etcd.rpc.wire.StatusText;
 import java.io.ByteArrayOutputStream;
 
 /**
@@ -57,7 +58,7 @@ final class ResponseHeaders {
         } else {
             HeaderTable.once(block, ":status", Integer.toString(httpStatus));
         }
-        table.repeated(block, "content-type", "application/grpc");
+        table.repeated(block, "content-type", ContentType.GRPC);
         return block;
     }
 

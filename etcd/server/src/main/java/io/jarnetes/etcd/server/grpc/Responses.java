@@ -3,7 +3,7 @@ package io.jarnetes.etcd.server.grpc;
 import io.grpc.Status;
 import io.jarnetes.etcd.rpc.Frames;
 import io.jarnetes.etcd.rpc.OutgoingData;
-import io.jarnetes.etcd.rpc.SendWindow;
+import io.jarnetes.etcd.rpc.wire.SendWindow;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

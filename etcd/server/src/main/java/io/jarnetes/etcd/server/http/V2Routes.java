@@ -25,6 +25,8 @@ public interface V2Routes {
                 };
 
         /**
+         * Called once, while the member starts.
+         *
          * @param commonName returns the common name of a client's certificate; empty for none
          */
         V2Routes create(

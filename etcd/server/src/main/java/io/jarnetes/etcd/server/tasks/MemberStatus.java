@@ -1,6 +1,5 @@
 package io.jarnetes.etcd.server.tasks;
 
-import io.grpc.Status;
 import io.jarnetes.etcd.proto.etcdserverpb.DowngradeInfo;
 import io.jarnetes.etcd.proto.etcdserverpb.StatusResponse;
 import io.jarnetes.etcd.server.apply.Quota;
@@ -70,14 +69,5 @@ public final class MemberStatus {
     public static String storageVersion(EtcdMember member) {
         byte[] version = member.stores().backend().get(Bucket.META, Meta.key(Meta.STORAGE_VERSION));
         return version == null ? "" : new String(version, StandardCharsets.US_ASCII);
-    }
-
-    /** A failure with the code Unknown, because upstream has no special code for it. */
-    public static RuntimeException unknown(String text) {
-        return Status.UNKNOWN.withDescription(text).asRuntimeException();
-    }
-
-    public static RuntimeException invalid(String text) {
-        return Status.INVALID_ARGUMENT.withDescription(text).asRuntimeException();
     }
 }

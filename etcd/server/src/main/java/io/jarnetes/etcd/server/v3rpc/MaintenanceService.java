@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.v3rpc;
 
+import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.jarnetes.etcd.proto.etcdserverpb.AlarmRequest;
@@ -62,9 +63,9 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         try {
             AuthRules.requireAdmin(member, rpc.caller());
         } catch (AuthException e) {
-            throw at35() ? MemberStatus.unknown(e.code().text()) : e;
+            throw at35() ? unknown(e.code().text()) : e;
         } catch (ServerException e) {
-            throw at35() ? MemberStatus.unknown(AuthException.Code.USER_EMPTY.text()) : e;
+            throw at35() ? unknown(AuthException.Code.USER_EMPTY.text()) : e;
         }
     }
 
@@ -104,7 +105,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     private static void requireKnown(AlarmRequest request) {
         if (request.getAction() == AlarmAction.UNRECOGNIZED
                 || request.getAlarm() == AlarmType.UNRECOGNIZED) {
-            throw MemberStatus.invalid(
+            throw invalid(
                     "etcdserver: unknown alarm action "
                             + request.getActionValue()
                             + " or type "
@@ -239,5 +240,14 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                     AuthRules.requireAdmin(member, rpc.caller());
                     return downgrades.handle(request);
                 });
+    }
+
+    /** A failure with the code Unknown, because upstream has no special code for it. */
+    private static RuntimeException unknown(String text) {
+        return Status.UNKNOWN.withDescription(text).asRuntimeException();
+    }
+
+    private static RuntimeException invalid(String text) {
+        return Status.INVALID_ARGUMENT.withDescription(text).asRuntimeException();
     }
 }

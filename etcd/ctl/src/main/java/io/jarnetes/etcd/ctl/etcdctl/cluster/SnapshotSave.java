@@ -8,7 +8,7 @@ import io.jarnetes.etcd.ctl.client.ClientException;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
-import io.jarnetes.etcd.ctl.rpc.Call;
+import io.jarnetes.etcd.ctl.rpc.BlockingCall;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.rpc.RpcException;
 import io.jarnetes.etcd.ctl.text.Bytes;
@@ -96,7 +96,7 @@ final class SnapshotSave {
     private void fetch(Client client, FileChannel out, String endpoint, Deadline deadline)
             throws IOException {
         Progress progress = new Progress(session.tool(), true);
-        try (Call call = client.stream("Maintenance/Snapshot", false, deadline, deadline)) {
+        try (BlockingCall call = client.stream("Maintenance/Snapshot", false, deadline, deadline)) {
             call.send(SnapshotRequest.getDefaultInstance().toByteArray(), true);
             clientLog(236, 212, "opened snapshot stream; downloading");
             log(96, 73, "fetching snapshot", "endpoint", endpoint);

@@ -12,7 +12,7 @@ import io.jarnetes.etcd.ctl.etcdctl.session.KeyRange;
 import io.jarnetes.etcd.ctl.etcdctl.session.Methods;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
-import io.jarnetes.etcd.ctl.rpc.Call;
+import io.jarnetes.etcd.ctl.rpc.BlockingCall;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.rpc.RpcException;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
@@ -104,7 +104,7 @@ public final class GetCommand {
         Deadline deadline = session.deadline();
         RangeResponse.Builder all = RangeResponse.newBuilder();
         try (Client client = session.client();
-                Call call = client.stream("KV/RangeStream", false, deadline, deadline)) {
+                BlockingCall call = client.stream("KV/RangeStream", false, deadline, deadline)) {
             call.send(request.toByteArray(), true);
             for (byte[] part = call.receive(); part != null; part = call.receive()) {
                 all.mergeFrom(RangeStreamResponse.parseFrom(part).getRangeResponse());

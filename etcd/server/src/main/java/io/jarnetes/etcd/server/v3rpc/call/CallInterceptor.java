@@ -15,7 +15,8 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.jarnetes.base.metrics.Metrics.Counter;
 import io.jarnetes.base.metrics.Metrics.Histogram;
-import io.jarnetes.etcd.proto.MetadataNames;
+import io.jarnetes.etcd.rpc.GrpcStatus;
+import io.jarnetes.etcd.rpc.MetadataKeys;
 import io.jarnetes.etcd.server.apply.ServerError;
 import io.jarnetes.etcd.server.member.Caller;
 import io.jarnetes.etcd.server.member.EtcdMember;
@@ -34,11 +35,6 @@ import org.jspecify.annotations.Nullable;
 public final class CallInterceptor implements ServerInterceptor {
     private static final Context.Key<Caller> CALLER = Context.key("caller");
     private static final Context.Key<Boolean> REQUIRES_LEADER = Context.key("requires-leader");
-    private static final Metadata.Key<String> TOKEN = key(MetadataNames.TOKEN);
-    private static final Metadata.Key<String> AUTHORIZATION = key(MetadataNames.AUTHORIZATION);
-    private static final Metadata.Key<String> HAS_LEADER = key(MetadataNames.HAS_LEADER);
-    private static final Metadata.Key<String> CLIENT_VERSION =
-            key(MetadataNames.CLIENT_API_VERSION);
 
     private final EtcdMember member;
     private final Statuses statuses;
@@ -79,10 +75,6 @@ public final class CallInterceptor implements ServerInterceptor {
         this.stats = new RequestStats(member.log(), member.config().options().warningUnary());
     }
 
-    private static Metadata.Key<String> key(String name) {
-        return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
-    }
-
     /** The present caller; anonymous outside of a call. */
     static Caller caller() {
         Caller caller = CALLER.get();
@@ -94,13 +86,13 @@ public final class CallInterceptor implements ServerInterceptor {
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         MethodMetrics metrics = methods.computeIfAbsent(call.getMethodDescriptor(), this::metrics);
         metrics.started().inc();
-        String version = headers.get(CLIENT_VERSION);
+        String version = headers.get(MetadataKeys.CLIENT_API_VERSION);
         member.metrics()
                 .clientRequests
                 .with(metrics.kind(), version == null ? "unknown" : version)
                 .inc();
         Counted<Q, R> counted = new Counted<>(call, metrics);
-        boolean requiresLeader = "true".equals(headers.get(HAS_LEADER));
+        boolean requiresLeader = "true".equals(headers.get(MetadataKeys.HAS_LEADER));
         if (requiresLeader && !member.hasLeader()) {
             var refusal = statuses.status(ServerError.NO_LEADER);
             counted.close(refusal.getStatus(), new Metadata());
@@ -144,8 +136,8 @@ public final class CallInterceptor implements ServerInterceptor {
     }
 
     private static Caller caller(ServerCall<?, ?> call, Metadata headers) {
-        String token = headers.get(TOKEN);
-        token = token == null ? headers.get(AUTHORIZATION) : token;
+        String token = headers.get(MetadataKeys.TOKEN);
+        token = token == null ? headers.get(MetadataKeys.AUTHORIZATION) : token;
         SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
         String name = session == null ? "" : commonName(session);
         return token == null && name.isEmpty()
@@ -186,7 +178,10 @@ public final class CallInterceptor implements ServerInterceptor {
         return metrics.handled()
                 .computeIfAbsent(
                         code,
-                        c -> member.metrics().grpcHandled.with(GoCodes.name(c), l[0], l[1], l[2]));
+                        c ->
+                                member.metrics()
+                                        .grpcHandled
+                                        .with(GrpcStatus.goName(c), l[0], l[1], l[2]));
     }
 
     /**

@@ -3,9 +3,9 @@ package io.jarnetes.etcd.server.v3rpc.watch;
 import io.grpc.Status;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchResponse;
 import io.jarnetes.etcd.proto.mvccpb.Event.EventType;
+import io.jarnetes.etcd.rpc.GrpcStatus;
 import io.jarnetes.etcd.server.apply.Messages;
 import io.jarnetes.etcd.server.member.EtcdMember;
-import io.jarnetes.etcd.server.v3rpc.call.GoCodes;
 import io.jarnetes.etcd.storage.mvcc.kv.Event;
 import io.jarnetes.etcd.storage.mvcc.kv.KeyValue;
 import java.util.ArrayList;
@@ -105,7 +105,7 @@ final class WatchMessages {
     /** A status as Go prints it, for the reason of a cancellation. */
     static String goError(Status status) {
         return "rpc error: code = "
-                + GoCodes.name(status.getCode())
+                + GrpcStatus.goName(status.getCode())
                 + " desc = "
                 + status.getDescription();
     }

@@ -3,23 +3,27 @@ package io.jarnetes.etcd.client.grpc;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.jarnetes.etcd.proto.MetadataNames;
 import io.jarnetes.etcd.rpc.Deadlines;
 import io.jarnetes.etcd.rpc.Frames;
-import io.jarnetes.etcd.rpc.IncomingMessages;
+import io.jarnetes.etcd.rpc.GrpcStatus;
 import io.jarnetes.etcd.rpc.Messages;
 import io.jarnetes.etcd.rpc.OutgoingData;
-import io.jarnetes.etcd.rpc.Refusal;
-import io.jarnetes.etcd.rpc.SendWindow;
+import io.jarnetes.etcd.rpc.wire.IncomingMessages;
+import io.jarnetes.etcd.rpc.wire.ReceiveWindow;
+import io.jarnetes.etcd.rpc.wire.Refusal;
+import io.jarnetes.etcd.rpc.wire.ResponseStatus;
+import io.jarnetes.etcd.rpc.wire.SendWindow;
+import io.jarnetes.etcd.rpc.wire.Timeouts;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** One call. It waits in {@link Endpoints} until a connection takes it. */
-public final class Call<Q, R> implements Deadlines.Timed {
-    /** The text is Go's, because kube-apiserver passes it on to its clients. */
-    static final Status TOO_LATE =
-            Status.DEADLINE_EXCEEDED.withDescription("context deadline exceeded");
+public final class MemberCall<Q, R> implements Deadlines.Timed {
+    static final Status TOO_LATE = GrpcStatus.of(Timeouts.exceeded());
 
     /** Gets the events of a call, on the event loop. */
     public interface Listener<R> {
@@ -33,9 +37,12 @@ public final class Call<Q, R> implements Deadlines.Timed {
          */
         void onClose(Status status, boolean sent);
 
+        /** All requests so far were written; it must not throw. */
+        default void onWritten() {}
+
         /**
          * While this is false, the member may send no more than one window ahead. Call {@link
-         * Call#resume} when it may have become true.
+         * MemberCall#resume} when it may have become true.
          */
         default boolean wantsMore() {
             return true;
@@ -43,12 +50,17 @@ public final class Call<Q, R> implements Deadlines.Timed {
     }
 
     /**
-     * @param timeoutNanos or {@link Deadlines#NEVER}
-     * @param requireLeader whether the member must end the call when it has no leader
+     * The settings of one call.
+     *
+     * @param timeoutNanos or {@link Timeouts#NEVER}
+     * @param metadata further headers
      */
-    public record Options(long timeoutNanos, boolean requireLeader) {
-        public static final Options DEFAULT = new Options(Deadlines.NEVER, false);
-        public static final Options WITH_LEADER = new Options(Deadlines.NEVER, true);
+    public record Options(long timeoutNanos, Map<String, String> metadata) {
+        public static final Options DEFAULT = new Options(Timeouts.NEVER, Map.of());
+
+        /** The member ends the call when it has no leader. */
+        public static final Options WITH_LEADER =
+                new Options(Timeouts.NEVER, Map.of(MetadataNames.HAS_LEADER, "true"));
     }
 
     private final Endpoints endpoints;
@@ -58,27 +70,32 @@ public final class Call<Q, R> implements Deadlines.Timed {
     private final long began = System.nanoTime();
     private final OutgoingData requests = new OutgoingData();
 
-    /** There is no limit, because a response may hold all keys of a large cluster. */
-    private final IncomingMessages responses = new IncomingMessages(Integer.MAX_VALUE, false);
+    private final IncomingMessages responses;
 
-    private @Nullable Connection connection;
+    private @Nullable MemberConnection connection;
     private int stream;
     private boolean over;
+    private boolean noMoreRequests;
+    private boolean halfClosed;
 
-    /** Bytes that the member has sent since its window was last widened. */
-    private int received;
+    private final ReceiveWindow received = new ReceiveWindow(ReceiveWindow.CLIENT_BYTES);
 
-    Call(
+    MemberCall(
             Endpoints endpoints,
             MethodDescriptor<Q, R> method,
-            Q request,
+            @Nullable Q request,
             Options options,
+            int maxReceiveBytes,
             Listener<R> listener) {
         this.endpoints = endpoints;
         this.method = method;
         this.options = options;
         this.listener = listener;
-        requests.add(encode(request));
+        this.responses = new IncomingMessages(maxReceiveBytes, false);
+        if (request != null) {
+            requests.add(encode(request));
+            noMoreRequests = method.getType().clientSendsOneMessage();
+        }
     }
 
     /** Sends a further request, for a method that takes a stream of them. */
@@ -89,6 +106,16 @@ public final class Call<Q, R> implements Deadlines.Timed {
                 if (connection != null) {
                     connection.sendData(this);
                 }
+            }
+        });
+    }
+
+    /** Tells the member that no more requests follow. */
+    public void halfClose() {
+        endpoints.onLoop(() -> {
+            noMoreRequests = true;
+            if (!over && connection != null) {
+                connection.sendData(this);
             }
         });
     }
@@ -111,8 +138,8 @@ public final class Call<Q, R> implements Deadlines.Timed {
         return method;
     }
 
-    boolean requiresLeader() {
-        return options.requireLeader;
+    Map<String, String> metadata() {
+        return options.metadata;
     }
 
     int stream() {
@@ -129,25 +156,32 @@ public final class Call<Q, R> implements Deadlines.Timed {
         abort(TOO_LATE);
     }
 
-    void begun(Connection carrier, int id) {
+    void begun(MemberConnection carrier, int id) {
         connection = carrier;
         stream = id;
     }
 
     /** Writes as much as the windows allow, and returns whether that was everything. */
     boolean write(Frames frames, SendWindow window) {
-        boolean last = method.getType().clientSendsOneMessage();
+        if (over || halfClosed) {
+            return true;
+        }
+        if (noMoreRequests && requests.bytes() == 0) {
+            frames.data(stream, 0, true);
+        }
         while (requests.bytes() > 0) {
-            if (!requests.write(frames, stream, window, last)) {
+            if (!requests.write(frames, stream, window, noMoreRequests)) {
                 return false;
             }
         }
+        halfClosed = noMoreRequests;
+        listener.onWritten();
         return true;
     }
 
     /** Whether our side of the stream has ended. */
     boolean isHalfClosed() {
-        return method.getType().clientSendsOneMessage() && requests.bytes() == 0;
+        return halfClosed;
     }
 
     void widenWindow(int bytes) {
@@ -158,16 +192,19 @@ public final class Call<Q, R> implements Deadlines.Timed {
      * @param counted the bytes that count against the window, which includes padding
      */
     void data(ByteBuf data, int counted) {
-        received += counted;
+        received.add(counted);
         try {
-            responses.add(data);
+            if (received.isExceeded()) {
+                throw ResponseStatus.windowExceeded();
+            }
+            responses.add(data.nioBuffer());
             while (!responses.isEmpty()) {
                 listener.onMessage(
                         Messages.parse(method.getResponseMarshaller(), responses.take()));
             }
             askForMore();
         } catch (Refusal e) {
-            abort(e.status());
+            abort(GrpcStatus.of(e));
         } catch (InvalidProtocolBufferException e) {
             abort(Status.INTERNAL.withDescription("a response is damaged: " + e.getMessage()));
         } catch (RuntimeException | Error e) {
@@ -177,12 +214,8 @@ public final class Call<Q, R> implements Deadlines.Timed {
     }
 
     private void askForMore() {
-        if (received >= Connection.WINDOW_UPDATE_BYTES
-                && connection != null
-                && !over
-                && listener.wantsMore()) {
+        if (connection != null && !over && listener.wantsMore()) {
             connection.widenWindow(stream, received);
-            received = 0;
         }
     }
 
@@ -194,7 +227,7 @@ public final class Call<Q, R> implements Deadlines.Timed {
             }
             close(status, true);
         } catch (Refusal e) {
-            close(e.status(), true);
+            close(GrpcStatus.of(e), true);
         }
     }
 

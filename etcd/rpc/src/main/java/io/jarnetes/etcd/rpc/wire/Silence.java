@@ -1,4 +1,4 @@
-package io.jarnetes.etcd.rpc;
+package io.jarnetes.etcd.rpc.wire;
 
 import java.time.Duration;
 
@@ -8,11 +8,13 @@ import java.time.Duration;
  */
 public final class Silence {
     /** What a connection has to do. */
-    enum Due {
+    public enum Due {
         NOTHING,
         PING,
         CLOSE
     }
+
+    private static final Duration SHORTEST_CLIENT_INTERVAL = Duration.ofSeconds(10);
 
     private final long interval;
     private final long timeout;
@@ -30,17 +32,25 @@ public final class Silence {
         this.heard = now;
     }
 
+    /**
+     * The interval for a flag's value. Go's clients never ping more often, because servers would
+     * disconnect them.
+     */
+    public static Duration clientInterval(Duration wanted) {
+        return wanted.compareTo(SHORTEST_CLIENT_INTERVAL) < 0 ? SHORTEST_CLIENT_INTERVAL : wanted;
+    }
+
     /** Something has arrived. */
     public void heard(long now) {
         heard = now;
         pinged = false;
     }
 
-    boolean awaitsAnswer() {
+    public boolean awaitsAnswer() {
         return pinged;
     }
 
-    Due check(long now) {
+    public Due check(long now) {
         if (nanosUntilDue(now) > 0) {
             return Due.NOTHING;
         }
@@ -53,11 +63,11 @@ public final class Silence {
     }
 
     /** When to check again. While a ping is out, its answer may make the next one due earlier. */
-    long nanosUntilCheck(long now) {
+    public long nanosUntilCheck(long now) {
         return Math.min(interval, nanosUntilDue(now));
     }
 
-    private long nanosUntilDue(long now) {
+    public long nanosUntilDue(long now) {
         return pinged ? timeout - (now - pingedAt) : interval - (now - heard);
     }
 }

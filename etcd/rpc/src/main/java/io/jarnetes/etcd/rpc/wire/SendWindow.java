@@ -1,20 +1,19 @@
-package io.jarnetes.etcd.rpc;
+package io.jarnetes.etcd.rpc.wire;
 
-import io.netty.channel.Channel;
-import io.netty.handler.codec.http2.Http2CodecUtil;
+import java.util.function.BooleanSupplier;
 
 /** How much data a connection may send now: what the other side allows, and its socket takes. */
 public final class SendWindow {
-    private final Channel channel;
-    private long bytes = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
-    private int initial = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
+    private final BooleanSupplier writable;
+    private long bytes = Http2.DEFAULT_WINDOW_BYTES;
+    private int initial = Http2.DEFAULT_WINDOW_BYTES;
 
-    public SendWindow(Channel channel) {
-        this.channel = channel;
+    public SendWindow(BooleanSupplier writable) {
+        this.writable = writable;
     }
 
     /** The window with which each call begins. */
-    int initial() {
+    public int initial() {
         return initial;
     }
 
@@ -27,15 +26,15 @@ public final class SendWindow {
     }
 
     public boolean isOpen() {
-        return bytes > 0 && channel.isWritable();
+        return bytes > 0 && writable.getAsBoolean();
     }
 
     /** Takes room for one frame of data, and returns its length; 0 if there is no room. */
-    int take(long wanted) {
+    public int take(long wanted) {
         if (wanted <= 0 || !isOpen()) {
             return 0;
         }
-        int length = (int) Math.min(wanted, Math.min(bytes, Frames.MAX_PAYLOAD));
+        int length = (int) Math.min(wanted, Math.min(bytes, Http2.MAX_PAYLOAD_BYTES));
         bytes -= length;
         return length;
     }

@@ -1,10 +1,11 @@
-package io.jarnetes.etcd.rpc;
+package io.jarnetes.etcd.rpc.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -27,7 +28,7 @@ class IncomingMessagesTest {
             IncomingMessages incoming = new IncomingMessages(1000, false);
             while (wire.isReadable()) {
                 int length = random.nextInt(1 << random.nextInt(9));
-                incoming.add(wire.readSlice(Math.min(length, wire.readableBytes())));
+                incoming.add(wire.readSlice(Math.min(length, wire.readableBytes())).nioBuffer());
             }
             incoming.end();
             for (byte[] message : messages) {
@@ -46,6 +47,6 @@ class IncomingMessagesTest {
     }
 
     private static void add(String hex) throws Refusal {
-        new IncomingMessages(1000, false).add(Unpooled.wrappedBuffer(HexFormat.of().parseHex(hex)));
+        new IncomingMessages(1000, false).add(ByteBuffer.wrap(HexFormat.of().parseHex(hex)));
     }
 }

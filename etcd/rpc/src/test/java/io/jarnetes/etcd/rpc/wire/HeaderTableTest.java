@@ -1,4 +1,4 @@
-package io.jarnetes.etcd.rpc;
+package io.jarnetes.etcd.rpc.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

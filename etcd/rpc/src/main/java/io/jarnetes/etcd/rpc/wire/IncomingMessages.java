@@ -1,10 +1,9 @@
-package io.jarnetes.etcd.rpc;
+package io.jarnetes.etcd.rpc.wire;
 
-import io.grpc.Status;
-import io.netty.buffer.ByteBuf;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Queue;
@@ -33,24 +32,24 @@ public final class IncomingMessages {
         this.gzip = gzip;
     }
 
-    public void add(ByteBuf data) throws Refusal {
-        while (data.isReadable()) {
-            if (prefixRead < Messages.PREFIX_BYTES) {
+    public void add(ByteBuffer data) throws Refusal {
+        while (data.hasRemaining()) {
+            if (prefixRead < Framing.PREFIX_BYTES) {
                 readPrefix(data);
             }
-            if (prefixRead == Messages.PREFIX_BYTES) {
+            if (prefixRead == Framing.PREFIX_BYTES) {
                 readBody(data);
             }
         }
     }
 
-    private void readPrefix(ByteBuf data) throws Refusal {
-        int available = Math.min(data.readableBytes(), Messages.PREFIX_BYTES - prefixRead);
+    private void readPrefix(ByteBuffer data) throws Refusal {
+        int available = Math.min(data.remaining(), Framing.PREFIX_BYTES - prefixRead);
         for (int i = 0; i < available; i++) {
-            prefix = prefix << Byte.SIZE | data.readUnsignedByte();
+            prefix = prefix << Byte.SIZE | Byte.toUnsignedInt(data.get());
         }
         prefixRead += available;
-        if (prefixRead == Messages.PREFIX_BYTES) {
+        if (prefixRead == Framing.PREFIX_BYTES) {
             checkPrefix();
         }
     }
@@ -65,27 +64,26 @@ public final class IncomingMessages {
 
     private void checkPrefix() throws Refusal {
         if (length() > maxBytes) {
-            throw new Refusal(Status.RESOURCE_EXHAUSTED, Messages.tooLarge(length(), maxBytes));
+            throw new Refusal(Code.RESOURCE_EXHAUSTED, Framing.tooLarge(length(), maxBytes));
         }
         if (flag() > 1) {
-            throw new Refusal(
-                    Status.INTERNAL, "grpc: received unexpected payload format " + flag());
+            throw new Refusal(Code.INTERNAL, "grpc: received unexpected payload format " + flag());
         }
         if (flag() == 1 && !gzip) {
             throw new Refusal(
-                    Status.INTERNAL, "grpc: compressed flag set with identity or empty encoding");
+                    Code.INTERNAL, "grpc: compressed flag set with identity or empty encoding");
         }
     }
 
     /** The array grows as data arrives, so nobody can reserve memory with just a length. */
-    private void readBody(ByteBuf data) {
+    private void readBody(ByteBuffer data) {
         int length = (int) length();
-        int count = Math.min(data.readableBytes(), length - bodyRead);
+        int count = Math.min(data.remaining(), length - bodyRead);
         byte[] bytes = body == null ? new byte[count] : body;
         if (bytes.length < bodyRead + count) {
             bytes = Arrays.copyOf(bytes, (int) Math.min(length, 4L * (bodyRead + count)));
         }
-        data.readBytes(bytes, bodyRead, count);
+        data.get(bytes, bodyRead, count);
         bodyRead += count;
         body = bytes;
         if (bodyRead == length) {
@@ -98,7 +96,7 @@ public final class IncomingMessages {
     /** The other side has sent everything. */
     public void end() throws Refusal {
         if (prefixRead > 0) {
-            throw new Refusal(Status.INTERNAL, "unexpected EOF");
+            throw new Refusal(Code.INTERNAL, "unexpected EOF");
         }
     }
 
@@ -116,13 +114,13 @@ public final class IncomingMessages {
             byte[] bytes = in.readNBytes(maxBytes);
             if (in.read() >= 0) {
                 throw new Refusal(
-                        Status.RESOURCE_EXHAUSTED,
+                        Code.RESOURCE_EXHAUSTED,
                         "grpc: received message after decompression larger than max " + maxBytes);
             }
             return bytes;
         } catch (IOException e) {
             throw new Refusal(
-                    Status.INTERNAL,
+                    Code.INTERNAL,
                     "grpc: failed to decompress the received message: " + e.getMessage());
         }
     }

@@ -1,8 +1,8 @@
-package io.jarnetes.etcd.rpc;
+package io.jarnetes.etcd.rpc.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.etcd.rpc.Silence.Due;
+import io.jarnetes.etcd.rpc.wire.Silence.Due;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

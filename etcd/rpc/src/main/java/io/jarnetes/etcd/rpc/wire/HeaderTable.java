@@ -1,6 +1,5 @@
-package io.jarnetes.etcd.rpc;
+package io.jarnetes.etcd.rpc.wire;
 
-import io.netty.handler.codec.http2.Http2CodecUtil;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -23,8 +22,6 @@ public final class HeaderTable {
     /** The index of the entry that was added last. Lower indexes are the static table. */
     public static final int NEWEST = 62;
 
-    private static final int BYTES_PER_ENTRY = 32;
-
     /** Numbers are written seven bits at a time; the top bit means that another byte follows. */
     private static final int SEVEN_BITS = 0x7f;
 
@@ -35,13 +32,13 @@ public final class HeaderTable {
     /** Oldest first. */
     private final List<Entry> entries = new ArrayList<>();
 
-    private int room = Http2CodecUtil.DEFAULT_HEADER_TABLE_SIZE;
+    private int room = Http2.DEFAULT_TABLE_BYTES;
     private boolean unused;
     private boolean mustEmpty;
 
     /** The other side has set the size of its table. If that is less than usual, it isn't used. */
     public void setSize(long bytes) {
-        if (bytes < Http2CodecUtil.DEFAULT_HEADER_TABLE_SIZE && !unused) {
+        if (bytes < Http2.DEFAULT_TABLE_BYTES && !unused) {
             unused = true;
             mustEmpty = true;
             entries.clear();
@@ -62,7 +59,7 @@ public final class HeaderTable {
         return block;
     }
 
-    /** Writes a header that is likely to be sent again. Both texts must be ASCII. */
+    /** Writes a header that is likely to be sent again. Each char is one byte. */
     public void repeated(ByteArrayOutputStream block, String name, String value) {
         for (int i = 0; i < entries.size(); i++) {
             Entry entry = entries.get(i);
@@ -71,7 +68,7 @@ public final class HeaderTable {
                 return;
             }
         }
-        int bytes = BYTES_PER_ENTRY + name.length() + value.length();
+        int bytes = Http2.TABLE_ENTRY_BYTES + name.length() + value.length();
         if (unused || bytes > room) {
             once(block, name, value);
         } else {
@@ -81,7 +78,7 @@ public final class HeaderTable {
         }
     }
 
-    /** Writes a header that stays out of the table. Both texts must be ASCII. */
+    /** Writes a header that stays out of the table. Each char is one byte. */
     public static void once(ByteArrayOutputStream block, String name, String value) {
         literal(block, NOT_ADDED, name, value);
     }
@@ -94,7 +91,7 @@ public final class HeaderTable {
 
     private static void string(ByteArrayOutputStream block, String text) {
         number(block, 0, text.length());
-        block.writeBytes(text.getBytes(StandardCharsets.US_ASCII));
+        block.writeBytes(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     private static void number(ByteArrayOutputStream block, int flag, int number) {

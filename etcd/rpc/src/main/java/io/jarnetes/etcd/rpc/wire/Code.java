@@ -1,4 +1,4 @@
-package io.jarnetes.etcd.ctl.rpc;
+package io.jarnetes.etcd.rpc.wire;
 
 import java.util.Locale;
 
@@ -22,8 +22,13 @@ public enum Code {
     DATA_LOSS,
     UNAUTHENTICATED;
 
-    static Code of(int number) {
+    public static Code of(int number) {
         return number >= 0 && number < values().length ? values()[number] : UNKNOWN;
+    }
+
+    @SuppressWarnings("EnumOrdinal") // The order is that of gRPC's numbers.
+    public int number() {
+        return ordinal();
     }
 
     /** Go's name: {@code DeadlineExceeded}. */
@@ -32,7 +37,7 @@ public enum Code {
             return name();
         }
         StringBuilder text = new StringBuilder();
-        for (String word : name().split("_")) {
+        for (String word : name().split("_", -1)) {
             text.append(word.charAt(0)).append(word.substring(1).toLowerCase(Locale.ROOT));
         }
         return text.toString();

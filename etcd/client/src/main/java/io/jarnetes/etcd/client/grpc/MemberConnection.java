@@ -4,21 +4,25 @@ import io.grpc.Status;
 import io.jarnetes.etcd.rpc.Deadlines;
 import io.jarnetes.etcd.rpc.FrameReader;
 import io.jarnetes.etcd.rpc.Frames;
+import io.jarnetes.etcd.rpc.GrpcStatus;
 import io.jarnetes.etcd.rpc.KeepAlive;
-import io.jarnetes.etcd.rpc.SendWindow;
-import io.jarnetes.etcd.rpc.Silence;
+import io.jarnetes.etcd.rpc.wire.Http2;
+import io.jarnetes.etcd.rpc.wire.ReceiveWindow;
+import io.jarnetes.etcd.rpc.wire.Refusal;
+import io.jarnetes.etcd.rpc.wire.RequestEncoder;
+import io.jarnetes.etcd.rpc.wire.ResponseStatus;
+import io.jarnetes.etcd.rpc.wire.SendWindow;
+import io.jarnetes.etcd.rpc.wire.Silence;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -27,28 +31,26 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /** One HTTP/2 connection to a member: writes its calls, and reads their responses. */
-final class Connection extends ChannelInboundHandlerAdapter implements KeepAlive.Watched {
-    /** How much a member may send ahead, on the connection and on each call. */
-    private static final int WINDOW_BYTES = 4 << 20;
+final class MemberConnection extends ChannelInboundHandlerAdapter implements KeepAlive.Watched {
 
-    static final int WINDOW_UPDATE_BYTES = WINDOW_BYTES / 4;
-
-    static final Status NO_STATUS =
-            Status.INTERNAL.withDescription("the member ended the call without a status");
-
-    private static final Duration PING_TIMEOUT = Duration.ofSeconds(10);
+    /**
+     * Flow control limits only data, so a member that pings and never reads could fill the memory
+     * with our answers.
+     */
+    private static final int MAX_UNSENT_BYTES = 2 * Http2.MAX_HEADER_BYTES;
 
     private final Channel channel;
     private final Address member;
-    private final Promise<Connection> greeted;
+    private final DialOptions options;
+    private final Promise<MemberConnection> greeted;
     private final Runnable onRoom;
-    private final RequestHeaders requestHeaders;
-    private final ResponseHeaders responseHeaders = new ResponseHeaders();
+    private final RequestEncoder requestHeaders;
+    private final ResponseStatus responseHeaders = new ResponseStatus();
     private final FrameReader reader = new FrameReader(responseHeaders, new Listener());
     private final Frames frames;
     private final SendWindow window;
-    private final Map<Integer, Call<?, ?>> calls = new HashMap<>();
-    private final Queue<Call<?, ?>> withData = new ArrayDeque<>();
+    private final Map<Integer, MemberCall<?, ?>> calls = new HashMap<>();
+    private final Queue<MemberCall<?, ?>> withData = new ArrayDeque<>();
     private final Deadlines deadlines;
     private final Silence silence;
     private final KeepAlive keepAlive;
@@ -57,29 +59,29 @@ final class Connection extends ChannelInboundHandlerAdapter implements KeepAlive
     private boolean sendScheduled;
     private int nextStream = 1;
     private long maxCalls = Long.MAX_VALUE;
-    private int received;
+    private final ReceiveWindow received = new ReceiveWindow(ReceiveWindow.CLIENT_BYTES);
     private boolean retired;
 
     /**
-     * @param keepAlive after this much silence the member is pinged, if calls are open
      * @param greeted completed when the member's settings arrive; until then it may still refuse us
      * @param onRoom called when a call ends, the limit on calls changes, or the connection retires
      */
-    Connection(
+    MemberConnection(
             Channel channel,
             Address member,
-            Duration keepAlive,
-            Promise<Connection> greeted,
+            DialOptions options,
+            Promise<MemberConnection> greeted,
             Runnable onRoom) {
         this.channel = channel;
         this.member = member;
+        this.options = options;
         this.greeted = greeted;
         this.onRoom = onRoom;
-        this.requestHeaders = new RequestHeaders(member);
+        this.requestHeaders = new RequestEncoder(member.secure(), member.authority());
         this.frames = new Frames(channel);
-        this.window = new SendWindow(channel);
+        this.window = new SendWindow(channel::isWritable);
         this.deadlines = new Deadlines(channel.eventLoop(), calls.values());
-        this.silence = new Silence(keepAlive, PING_TIMEOUT, System.nanoTime());
+        this.silence = new Silence(options.ping(), options.pingTimeout(), System.nanoTime());
         this.keepAlive = new KeepAlive(channel.eventLoop(), silence, this);
     }
 
@@ -92,15 +94,16 @@ final class Connection extends ChannelInboundHandlerAdapter implements KeepAlive
         return calls.size() < maxCalls;
     }
 
-    void start(Call<?, ?> call, long now) {
+    void start(MemberCall<?, ?> call, long now) {
         int stream = nextStream;
         long nanosLeft = call.nanosLeft(now);
         calls.put(stream, call);
         call.begun(this, stream);
-        frames.headers(stream, requestHeaders.of(call, nanosLeft), false);
+        String path = "/".concat(call.method().getFullMethodName());
+        frames.headers(stream, requestHeaders.encode(path, call.metadata(), nanosLeft), false);
         sendData(call);
         deadlines.checkAfter(nanosLeft, now);
-        keepAlive.start();
+        keepAlive();
         if (stream == Integer.MAX_VALUE) {
             retire();
         } else {
@@ -108,25 +111,28 @@ final class Connection extends ChannelInboundHandlerAdapter implements KeepAlive
         }
     }
 
-    void sendData(Call<?, ?> call) {
+    void sendData(MemberCall<?, ?> call) {
         withData.add(call);
         sendSoon();
     }
 
     /** Lets the member send more on a stream, or on the whole connection if the stream is 0. */
-    void widenWindow(int stream, int bytes) {
-        frames.windowUpdate(stream, bytes);
-        sendSoon();
+    void widenWindow(int stream, ReceiveWindow used) {
+        int grant = used.grant();
+        if (grant > 0) {
+            frames.windowUpdate(stream, grant);
+            sendSoon();
+        }
     }
 
-    void cancel(Call<?, ?> call) {
-        frames.reset(call.stream(), Http2Error.CANCEL);
+    void cancel(MemberCall<?, ?> call) {
+        frames.reset(call.stream(), Http2Error.CANCEL.code());
         remove(call.stream());
         sendSoon();
     }
 
-    private @Nullable Call<?, ?> remove(int stream) {
-        Call<?, ?> call = calls.remove(stream);
+    private @Nullable MemberCall<?, ?> remove(int stream) {
+        MemberCall<?, ?> call = calls.remove(stream);
         if (retired) {
             sendSoon();
         }
@@ -152,7 +158,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements KeepAlive
         sendScheduled = false;
         try {
             for (int left = withData.size(); left > 0 && !withData.isEmpty(); left--) {
-                Call<?, ?> call = withData.remove();
+                MemberCall<?, ?> call = withData.remove();
                 if (!call.write(frames, window)) {
                     withData.add(call);
                 }
@@ -167,10 +173,17 @@ final class Connection extends ChannelInboundHandlerAdapter implements KeepAlive
         }
     }
 
-    /** etcd closes the connection of a client that pings without any call. */
+    private void keepAlive() {
+        if (mayPing()) {
+            keepAlive.start();
+        }
+    }
+
     @Override
     public boolean mayPing() {
-        return !calls.isEmpty();
+        return options.ping().isPositive()
+                && channel.isOpen()
+                && (options.pingIdle() || !calls.isEmpty());
     }
 
     @Override
@@ -186,9 +199,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements KeepAlive
 
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
-        frames.preface();
-        frames.settings(new Http2Settings().pushEnabled(false).initialWindowSize(WINDOW_BYTES));
-        widenWindow(0, WINDOW_BYTES - Http2CodecUtil.DEFAULT_WINDOW_SIZE);
+        frames.clientGreeting();
+        sendSoon();
     }
 
     @Override
@@ -198,6 +210,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements KeepAlive
             reader.read(ctx, (ByteBuf) message);
         } catch (Http2Exception e) {
             broken(new IOException("the answer isn't HTTP/2: " + e.getMessage()));
+        }
+        if (channel.isOpen() && channel.bytesBeforeWritable() > MAX_UNSENT_BYTES) {
+            broken(new IOException("the member doesn't read"));
         }
     }
 
@@ -228,7 +243,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements KeepAlive
 
     private void broken(Throwable cause) {
         greeted.tryFailure(cause);
-        List<Call<?, ?>> open = List.copyOf(calls.values());
+        List<MemberCall<?, ?>> open = List.copyOf(calls.values());
         calls.clear();
         withData.clear();
         retired = true;
@@ -244,27 +259,27 @@ final class Connection extends ChannelInboundHandlerAdapter implements KeepAlive
     private final class Listener extends FrameReader.Listener {
         @Override
         protected void onHeaders(int stream, boolean last) {
-            Call<?, ?> call = calls.get(stream);
+            MemberCall<?, ?> call = calls.get(stream);
             if (call == null) {
                 return;
             }
             if (last) {
-                ended(call, responseHeaders.status());
+                ended(call, responseHeaders.failure());
                 return;
             }
-            Status foreign = responseHeaders.foreign();
+            Refusal foreign = responseHeaders.foreign();
             if (foreign != null) {
-                call.abort(foreign);
+                call.abort(GrpcStatus.of(foreign));
             }
         }
 
-        private void ended(Call<?, ?> call, Status status) {
+        private void ended(MemberCall<?, ?> call, @Nullable Refusal failure) {
             if (call.isHalfClosed()) {
                 remove(call.stream());
             } else {
                 cancel(call);
             }
-            call.trailers(status);
+            call.trailers(failure == null ? Status.OK : GrpcStatus.of(failure));
         }
 
         /** The connection's window is always widened, so that a slow call holds up no others. */
@@ -272,16 +287,13 @@ final class Connection extends ChannelInboundHandlerAdapter implements KeepAlive
         public int onDataRead(
                 ChannelHandlerContext ctx, int stream, ByteBuf data, int padding, boolean last) {
             int counted = data.readableBytes() + padding;
-            received += counted;
-            if (received >= WINDOW_UPDATE_BYTES) {
-                widenWindow(0, received);
-                received = 0;
-            }
-            Call<?, ?> call = calls.get(stream);
+            received.add(counted);
+            widenWindow(0, received);
+            MemberCall<?, ?> call = calls.get(stream);
             if (call != null) {
                 call.data(data, counted);
                 if (last) {
-                    call.abort(NO_STATUS);
+                    call.abort(GrpcStatus.of(ResponseStatus.missing()));
                 }
             }
             return counted;
@@ -289,7 +301,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements KeepAlive
 
         @Override
         protected void onStreamError(int stream, Http2Error error) {
-            Call<?, ?> call = calls.get(stream);
+            MemberCall<?, ?> call = calls.get(stream);
             if (call != null) {
                 call.abort(Status.INTERNAL.withDescription("the member broke HTTP/2: " + error));
             }
@@ -297,38 +309,30 @@ final class Connection extends ChannelInboundHandlerAdapter implements KeepAlive
 
         @Override
         public void onRstStreamRead(ChannelHandlerContext ctx, int stream, long code) {
-            Call<?, ?> call = remove(stream);
+            MemberCall<?, ?> call = remove(stream);
             if (call == null) {
                 return;
             }
-            boolean refused = code == Http2Error.REFUSED_STREAM.code();
-            Status status =
-                    refused
-                            ? Status.UNAVAILABLE
-                            : code == Http2Error.CANCEL.code() ? Status.CANCELLED : Status.INTERNAL;
-            // A member resets a call whose time is up, and may notice that before our timer does.
+            boolean late = call.nanosLeft(System.nanoTime()) <= 0;
             call.close(
-                    call.nanosLeft(System.nanoTime()) <= 0
-                            ? Call.TOO_LATE
-                            : status.withDescription("the member reset the call with code " + code),
-                    !refused);
+                    GrpcStatus.of(ResponseStatus.reset(code, late)), code != Http2.REFUSED_STREAM);
         }
 
         @Override
         public void onGoAwayRead(
                 ChannelHandlerContext ctx, int lastStream, long code, ByteBuf why) {
             retire();
-            for (Call<?, ?> call : List.copyOf(calls.values())) {
+            for (MemberCall<?, ?> call : List.copyOf(calls.values())) {
                 if (call.stream() > lastStream) {
                     remove(call.stream());
-                    call.close(Status.UNAVAILABLE.withDescription("the member is stopping"), false);
+                    call.close(GrpcStatus.of(ResponseStatus.draining()), false);
                 }
             }
         }
 
         @Override
         public void onWindowUpdateRead(ChannelHandlerContext ctx, int stream, int increment) {
-            Call<?, ?> call = calls.get(stream);
+            MemberCall<?, ?> call = calls.get(stream);
             if (call != null) {
                 call.widenWindow(increment);
             } else if (stream == 0) {
@@ -356,7 +360,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements KeepAlive
             }
             frames.settingsAck();
             sendSoon();
-            greeted.trySuccess(Connection.this);
+            keepAlive();
+            greeted.trySuccess(MemberConnection.this);
         }
 
         @Override
