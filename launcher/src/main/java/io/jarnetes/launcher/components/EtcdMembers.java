@@ -8,9 +8,9 @@ import io.jarnetes.etcd.server.program.EtcdProgram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The program {@code etcd} for all members of one control plane. They share event loops and hand
- * each other raft's messages directly, so that heartbeats and their answers wake fewer threads.
- * Waking threads is most of what an idle cluster costs.
+ * The program {@code etcd} for all members of one control plane. They share event loops, so that
+ * heartbeats and their answers wake fewer threads. Waking threads is most of what an idle cluster
+ * costs.
  */
 public final class EtcdMembers implements Program, AutoCloseable {
     private static final int LOOP_THREADS = 2;
@@ -30,7 +30,7 @@ public final class EtcdMembers implements Program, AutoCloseable {
     /** The first member creates it, so that the other components don't wait for Netty to load. */
     private synchronized EtcdRuntime runtime() {
         if (runtime == null) {
-            runtime = EtcdRuntime.create(LOOP_THREADS).withLocalStreams();
+            runtime = EtcdRuntime.create(LOOP_THREADS);
         }
         return runtime;
     }

@@ -9,7 +9,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The threads that members of one process share.
@@ -18,13 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param background a bounded pool for long ranges, hashes, passwords and compaction
  * @param commits commits of databases and streams of their contents; at most one task for each
  *     member
- * @param local null if all messages between members go over their connections
  */
-public record EtcdRuntime(
-        EventLoopGroup loops,
-        ExecutorService background,
-        ExecutorService commits,
-        @Nullable LocalStreams local)
+public record EtcdRuntime(EventLoopGroup loops, ExecutorService background, ExecutorService commits)
         implements AutoCloseable {
     private static final int BACKGROUND_THREADS = 2;
     private static final long IDLE_SECONDS = 10;
@@ -55,17 +49,12 @@ public record EtcdRuntime(
         ExecutorService commits =
                 Executors.newCachedThreadPool(
                         Thread.ofPlatform().name("etcd-commit-", 0).daemon().factory());
-        return new EtcdRuntime(loops, background, commits, null);
-    }
-
-    /** These threads, with members that hand each other their messages directly. */
-    public EtcdRuntime withLocalStreams() {
-        return new EtcdRuntime(loops, background, commits, new LocalStreams());
+        return new EtcdRuntime(loops, background, commits);
     }
 
     /** The threads for connections between members. */
     public PeerLoops peerLoops() {
-        return new PeerLoops(loops, commits, local);
+        return new PeerLoops(loops, commits);
     }
 
     /** To be called when all members are closed. */

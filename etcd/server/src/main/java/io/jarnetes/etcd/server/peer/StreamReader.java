@@ -2,7 +2,6 @@ package io.jarnetes.etcd.server.peer;
 
 import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.raft.message.Message;
-import io.jarnetes.etcd.server.net.LocalStreams;
 import io.jarnetes.etcd.server.net.PeerDialer;
 import io.jarnetes.etcd.server.peer.protocol.PeerHeaders;
 import io.jarnetes.etcd.server.peer.protocol.StreamDecoder;
@@ -170,11 +169,9 @@ final class StreamReader {
     }
 
     /** Handles one connection: the response's headers, then the stream. */
-    private final class Incoming extends ChannelInboundHandlerAdapter
-            implements LocalStreams.Reader {
+    private final class Incoming extends ChannelInboundHandlerAdapter {
         private final URI base;
         private final StreamDecoder decoder = type.decoder(context.config().memberId(), peer);
-        private volatile boolean handedOver;
         private @Nullable ByteBuf rest;
         private int refusedStatus;
         private String theirCluster = "";
@@ -204,15 +201,10 @@ final class StreamReader {
                 return;
             }
             opened.pipeline().addFirst(new Silence());
-            // Before the request, so that the writer finds it and no message overtakes another.
-            LocalStreams local = context.loops().local();
-            if (local != null) {
-                local.offer(opened, this);
-            }
             opened.writeAndFlush(request(base));
         }
 
-        /** Closes a connection that has been silent for too long, unless it is meant to be. */
+        /** Closes a connection that has been silent for too long. */
         private final class Silence extends ReadTimeoutHandler {
             private final PeerSilence silence = new PeerSilence(System.nanoTime());
 
@@ -228,23 +220,10 @@ final class StreamReader {
 
             @Override
             protected void readTimedOut(ChannelHandlerContext ctx) throws Exception {
-                if (handedOver) {
-                    ctx.pipeline().remove(this);
-                } else if (silence.isPeersFault(System.nanoTime())) {
+                if (silence.isPeersFault(System.nanoTime())) {
                     super.readTimedOut(ctx);
                 }
             }
-        }
-
-        @Override
-        public void found() {
-            handedOver = true;
-        }
-
-        @Override
-        public void read(Message message, int bytes) {
-            context.metrics().receivedBytes(peer, bytes);
-            received(message);
         }
 
         @Override

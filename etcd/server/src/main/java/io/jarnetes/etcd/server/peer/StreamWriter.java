@@ -4,9 +4,7 @@ import io.jarnetes.base.Rhythm;
 import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.raft.message.Message;
 import io.jarnetes.etcd.raft.message.MessageType;
-import io.jarnetes.etcd.server.net.LocalStreams;
 import io.jarnetes.etcd.server.net.PeerDialer;
-import io.jarnetes.etcd.server.peer.protocol.MessageEncoder;
 import io.jarnetes.etcd.server.peer.protocol.StreamEncoder;
 import io.jarnetes.etcd.server.peer.protocol.StreamType;
 import io.netty.buffer.ByteBuf;
@@ -24,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The sending end of one stream, which is the body of a response to the peer that connected.
  * Messages are encoded on the connection's event loop. The queue is bounded; further messages are
- * dropped. A reader in this process may get them directly instead ({@link LocalStreams}).
+ * dropped.
  */
 final class StreamWriter {
     /** Upstream's limit of messages that wait for one stream. */
@@ -118,47 +116,22 @@ final class StreamWriter {
         private final StreamEncoder encoder = type.encoder();
         private final AtomicInteger queued = new AtomicInteger();
         private final AtomicLong queuedBytes = new AtomicLong();
-        private final LocalStreams.@Nullable Reader reader;
         private @Nullable ScheduledFuture<?> heartbeats;
 
         Connection(Channel channel) {
             this.channel = channel;
-            LocalStreams local = context.loops().local();
-            this.reader = local == null ? null : local.take(channel);
         }
 
         void begin() {
-            if (reader == null) {
-                heartbeats =
-                        Rhythm.schedule(
-                                channel.eventLoop(),
-                                Duration.ofMillis(HEARTBEAT_MILLIS),
-                                context.supervisor().periodic("heartbeat", this::heartbeat));
-            }
+            heartbeats =
+                    Rhythm.schedule(
+                            channel.eventLoop(),
+                            Duration.ofMillis(HEARTBEAT_MILLIS),
+                            context.supervisor().periodic("heartbeat", this::heartbeat));
             channel.closeFuture().addListener(f -> closed());
         }
 
         boolean send(List<Message> messages) {
-            if (reader == null) {
-                return enqueue(messages);
-            }
-            for (Message m : messages) {
-                long start = System.nanoTime();
-                int bytes = MessageEncoder.size(m);
-                reader.read(m, bytes);
-                count(m, bytes, start);
-                context.metrics().sentBytes(peer, bytes);
-            }
-            return true;
-        }
-
-        private void count(Message m, int bytes, long start) {
-            if (m.type() == MessageType.MSG_APP) {
-                context.metrics().appendSent(peer, bytes, System.nanoTime() - start);
-            }
-        }
-
-        private boolean enqueue(List<Message> messages) {
             if (queued.get() >= MAX_QUEUED || queuedBytes.get() >= MAX_QUEUED_BYTES) {
                 return false;
             }
@@ -197,7 +170,10 @@ final class StreamWriter {
                 long start = System.nanoTime();
                 int before = buffer.readableBytes();
                 encoder.encode(m, buffer);
-                count(m, buffer.readableBytes() - before, start);
+                if (m.type() == MessageType.MSG_APP) {
+                    int bytes = buffer.readableBytes() - before;
+                    context.metrics().appendSent(peer, bytes, System.nanoTime() - start);
+                }
             }
             context.metrics().sentBytes(peer, buffer.readableBytes());
             channel.writeAndFlush(new DefaultHttpContent(buffer))

@@ -14,7 +14,7 @@
  *
  * <p>Threads: sockets use the caller's event loops. Resolving names, and writing and sending
  * snapshots, use the caller's executor. {@link io.jarnetes.etcd.server.peer.PeerRaft} is called on
- * event loops, or by another member of this process, and must not block.
+ * event loops and must not block.
  */
 @NullMarked
 package io.jarnetes.etcd.server.peer;

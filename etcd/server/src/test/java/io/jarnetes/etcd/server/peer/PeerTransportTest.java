@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Eventually;
 import io.jarnetes.etcd.raft.message.Entry;
-import io.jarnetes.etcd.server.net.PeerDialer;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
 import io.jarnetes.etcd.server.net.PeerLoops;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -15,7 +14,6 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.net.Socket;
 import java.net.URI;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -50,7 +48,6 @@ final class PeerTransportTest {
                 Eventually.until("200 entries", () -> texts(m).split(" ").length == 200);
                 assertThat(texts(m)).isEqualTo(texts(leader));
                 assertThat(m.transport().activePeers()).isEqualTo(2);
-                assertThat(m.lastFromSocket()).isTrue();
             }
             other.call(() -> {
                 other.node().readIndex("r1".getBytes(UTF_8));
@@ -66,42 +63,8 @@ final class PeerTransportTest {
     }
 
     @Test
-    void membersOfOneProcessHandEachOtherTheirMessages() throws Exception {
-        try (TestCluster cluster = TestCluster.local(3)) {
-            TestMember leader = cluster.awaitLeader();
-            Eventually.until("a leader for v1", () -> leader.propose("v1".getBytes(UTF_8)));
-            for (TestMember m : cluster.members()) {
-                Eventually.until("the entry", () -> texts(m).equals("v1"));
-                Eventually.until("a message without a socket", () -> !m.lastFromSocket());
-            }
-        }
-    }
-
-    @Test
-    void theSilentConnectionsOfOneProcessOutliveTheReadTimeout() throws Exception {
-        try (TestCluster cluster = TestCluster.local(2)) {
-            TestMember leader = cluster.awaitLeader();
-            long other =
-                    cluster.members().stream()
-                            .filter(m -> m != leader)
-                            .findFirst()
-                            .orElseThrow()
-                            .self()
-                            .id();
-            Duration longer = Duration.ofMillis(PeerDialer.READ_TIMEOUT_MILLIS + 1000);
-            Eventually.until(
-                    "a connection that lasts",
-                    () -> {
-                        Duration active = leader.transport().activeFor(other);
-                        return active != null && active.compareTo(longer) > 0;
-                    });
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aLostMemberIsNoticedAndTheOthersContinue(boolean local) throws Exception {
-        try (TestCluster cluster = local ? TestCluster.local(3) : new TestCluster(3, false)) {
+    void aLostMemberIsNoticedAndTheOthersContinue() throws Exception {
+        try (TestCluster cluster = new TestCluster(3, false)) {
             TestMember leader = cluster.awaitLeader();
             leader.close();
             cluster.members().remove(leader);

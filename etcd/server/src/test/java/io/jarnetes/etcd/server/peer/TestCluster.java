@@ -4,7 +4,6 @@ import io.jarnetes.base.Eventually;
 import io.jarnetes.base.TestPorts;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.etcd.raft.StateType;
-import io.jarnetes.etcd.server.net.LocalStreams;
 import io.jarnetes.etcd.server.tls.ClientHosts;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.pki.Algorithm;
@@ -39,17 +38,6 @@ final class TestCluster implements AutoCloseable {
      * @param hosts checks the hosts that peers connect from, null for no check
      */
     TestCluster(int size, boolean tls, @Nullable ClientHosts hosts) throws IOException {
-        this(size, tls, hosts, null);
-    }
-
-    /** Members that hand each other their messages directly. */
-    static TestCluster local(int size) throws IOException {
-        return new TestCluster(size, true, null, new LocalStreams());
-    }
-
-    private TestCluster(
-            int size, boolean tls, @Nullable ClientHosts hosts, @Nullable LocalStreams local)
-            throws IOException {
         List<Integer> ports = TestPorts.take(size);
         List<Member> all = new ArrayList<>();
         for (int i = 0; i < size; i++) {
@@ -70,8 +58,7 @@ final class TestCluster implements AutoCloseable {
                             all,
                             contexts == null ? null : contexts.client,
                             contexts == null ? null : () -> contexts.server,
-                            hosts,
-                            local));
+                            hosts));
         }
     }
 

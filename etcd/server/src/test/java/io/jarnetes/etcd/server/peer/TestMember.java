@@ -12,7 +12,6 @@ import io.jarnetes.etcd.raft.message.ConfChangeV2;
 import io.jarnetes.etcd.raft.message.Entry;
 import io.jarnetes.etcd.raft.message.EntryType;
 import io.jarnetes.etcd.raft.message.Message;
-import io.jarnetes.etcd.server.net.LocalStreams;
 import io.jarnetes.etcd.server.net.PeerLoops;
 import io.jarnetes.etcd.server.peer.protocol.PeerConfig;
 import io.jarnetes.etcd.server.tls.ClientHosts;
@@ -23,7 +22,6 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.handler.ssl.SslContext;
-import io.netty.util.concurrent.FastThreadLocalThread;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -64,21 +62,18 @@ final class TestMember implements PeerRaft, AutoCloseable {
     private final Member self;
     private final RecordingLog log = new RecordingLog();
     private volatile boolean overloaded;
-    private volatile boolean lastFromSocket;
 
     /**
      * @param members all members of the new cluster
      * @param tls contexts for outgoing and incoming connections, null for plain HTTP
      * @param hosts checks the hosts that peers connect from, null for no check
-     * @param local null if all messages go over the connections
      */
     TestMember(
             Member self,
             List<Member> members,
             @Nullable SslContext clientTls,
             @Nullable Supplier<SslContext> serverTls,
-            @Nullable ClientHosts hosts,
-            @Nullable LocalStreams local)
+            @Nullable ClientHosts hosts)
             throws IOException {
         this.self = self;
         node = new RawNode(Config.builder(self.id(), storage, new Random(self.id())).build());
@@ -99,7 +94,7 @@ final class TestMember implements PeerRaft, AutoCloseable {
                 new PeerTransport(
                         config,
                         this,
-                        new PeerLoops(group, blocking, local),
+                        new PeerLoops(group, blocking),
                         PeerMetrics.NONE,
                         new Supervisor(log, failure -> {}),
                         log);
@@ -211,11 +206,6 @@ final class TestMember implements PeerRaft, AutoCloseable {
         }
     }
 
-    /** Whether the latest message came from one of Netty's threads. */
-    boolean lastFromSocket() {
-        return lastFromSocket;
-    }
-
     /** Refuses all further messages, as if too many were waiting. */
     void overload() {
         overloaded = true;
@@ -223,7 +213,6 @@ final class TestMember implements PeerRaft, AutoCloseable {
 
     @Override
     public void process(Message message) {
-        lastFromSocket = Thread.currentThread() instanceof FastThreadLocalThread;
         if (overloaded) {
             throw new ReceiveBufferFullException(message.from());
         }

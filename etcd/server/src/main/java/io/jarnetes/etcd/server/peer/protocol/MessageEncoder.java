@@ -20,11 +20,6 @@ public final class MessageEncoder implements StreamEncoder {
         write(HEARTBEAT, out);
     }
 
-    /** The number of bytes that {@link #encode} writes. */
-    public static int size(Message message) {
-        return Long.BYTES + MessageCodec.toProto(message).getSerializedSize();
-    }
-
     public static void write(io.jarnetes.etcd.proto.raftpb.Message m, ByteBuf out) {
         out.writeLong(m.getSerializedSize());
         ProtoBytes.write(m, out);
