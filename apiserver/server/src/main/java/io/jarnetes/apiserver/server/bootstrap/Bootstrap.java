@@ -102,7 +102,7 @@ public final class Bootstrap implements AutoCloseable {
         this.stored = stored;
         this.table = table;
         this.seeder = new Seeder(registry, executor);
-        this.steps = new Steps(hooks, supervisor, () -> storage.createTogether(false), log);
+        this.steps = new Steps(hooks, supervisor, log);
     }
 
     /**
@@ -112,7 +112,6 @@ public final class Bootstrap implements AutoCloseable {
      *     the rest is done
      */
     public void start(Runnable definitions) {
-        storage.createTogether(true);
         steps.loop("namespaces", Hooks.NAMESPACES, NAMESPACES, this::namespaces);
         if (settings.rbac) {
             steps.once("rbac", Hooks.RBAC, () -> new RbacBootstrap(seeder).run());

@@ -22,7 +22,6 @@ final class Steps implements AutoCloseable {
 
     private final Hooks hooks;
     private final Supervisor supervisor;
-    private final Runnable whenMade;
     private final Log log;
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<Void> made = new CompletableFuture<>();
@@ -32,13 +31,9 @@ final class Steps implements AutoCloseable {
 
     private volatile boolean closed;
 
-    /**
-     * @param whenMade called when all steps that run only once are done
-     */
-    Steps(Hooks hooks, Supervisor supervisor, Runnable whenMade, Log log) {
+    Steps(Hooks hooks, Supervisor supervisor, Log log) {
         this.hooks = hooks;
         this.supervisor = supervisor;
-        this.whenMade = whenMade;
         this.log = log;
     }
 
@@ -50,7 +45,6 @@ final class Steps implements AutoCloseable {
     /** Notes that a step is done. Work that isn't urgent starts after the last one. */
     private void ended() {
         if (unmade.decrementAndGet() == 0) {
-            whenMade.run();
             made.complete(null);
         }
     }

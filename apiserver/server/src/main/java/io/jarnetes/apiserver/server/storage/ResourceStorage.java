@@ -4,7 +4,6 @@ import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.server.storage.codec.StorageCodec;
 import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
 import io.jarnetes.apiserver.server.storage.encryption.Transformer;
-import io.jarnetes.apiserver.server.storage.etcd.Creations;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdKv;
 import io.jarnetes.apiserver.server.storage.etcd.EventLeases;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
@@ -28,7 +27,6 @@ public final class ResourceStorage {
     private final StorageCodec codec;
     private final Transformer transformer;
     private final EventLeases leases;
-    private final Creations creations;
     private final Cacher cacher;
     private final Lister lister;
     private final AtomicReference<@Nullable Runnable> firstUse;
@@ -40,14 +38,12 @@ public final class ResourceStorage {
             StorageCodec codec,
             Transformer transformer,
             EventLeases leases,
-            Creations creations,
             CacherFactory cachers) {
         this.kv = kv;
         this.prefix = prefix;
         this.codec = codec;
         this.transformer = transformer;
         this.leases = leases;
-        this.creations = creations;
         this.cacher = cachers.create(prefix, this::decode);
         this.lister = new Lister(kv, cacher, this::decode);
         this.firstUse = new AtomicReference<>();
@@ -60,7 +56,6 @@ public final class ResourceStorage {
         this.codec = other.codec;
         this.transformer = other.transformer;
         this.leases = other.leases;
-        this.creations = other.creations;
         this.cacher = other.cacher;
         this.lister = other.lister;
         this.firstUse = other.firstUse;
@@ -196,8 +191,7 @@ public final class ResourceStorage {
     public ObjectNode create(String key, ObjectNode object, long ttlSeconds) {
         used();
         byte[] value = transformer.toStorage(codec.encode(stored(object)), key);
-        EtcdKv.Outcome outcome =
-                creations.create(new EtcdKv.Creation(key, value, leases.lease(ttlSeconds)));
+        EtcdKv.Outcome outcome = kv.putIf(key, value, 0, leases.lease(ttlSeconds));
         if (!outcome.succeeded()) {
             throw new StorageException(StorageException.Kind.EXISTS, key + " exists");
         }

@@ -8,7 +8,6 @@ import io.jarnetes.apiserver.server.storage.codec.StorageCodec;
 import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
 import io.jarnetes.apiserver.server.storage.encryption.Encryption;
 import io.jarnetes.apiserver.server.storage.etcd.Compactor;
-import io.jarnetes.apiserver.server.storage.etcd.Creations;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdFeed;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdKv;
 import io.jarnetes.apiserver.server.storage.etcd.EventLeases;
@@ -40,7 +39,6 @@ public final class Storage implements AutoCloseable {
     private final Encryption encryption;
     private final EtcdFeed feed;
     private final EventLeases leases;
-    private final Creations creations;
     private final @Nullable Compactor compactor;
     private final CacheLoader loader;
     private final Map<String, Storage> elsewhere = new HashMap<>();
@@ -105,7 +103,6 @@ public final class Storage implements AutoCloseable {
         this.loader = new CacheLoader(supervisor, log);
         this.feed = new EtcdFeed(kv, this.prefix, supervisor, loader::again, log);
         this.leases = new EventLeases(kv, settings.leaseReuse(), System::nanoTime);
-        this.creations = new Creations(kv);
         this.compactor =
                 settings.compactionInterval().isZero()
                         ? null
@@ -203,7 +200,6 @@ public final class Storage implements AutoCloseable {
                         new StorageCodec(codec, defaults, hub, stored, converter, mediaType),
                         encryption.transformer(group, resource),
                         leases,
-                        creations,
                         (keys, decoder) -> new Cacher(kv, feed, keys, decoder, supervisor, log));
         resources.add(new Resource(group, resource, made.lister()));
         return made;
@@ -227,14 +223,6 @@ public final class Storage implements AutoCloseable {
         List<Resource> all = new ArrayList<>(resources);
         elsewhere.values().forEach(other -> all.addAll(other.resources()));
         return all;
-    }
-
-    /**
-     * Whether new objects that are created at the same time share an etcd transaction, and so a
-     * resourceVersion. This is for the start, when hundreds are created at once.
-     */
-    public void createTogether(boolean on) {
-        creations.together(on);
     }
 
     /** For keys that aren't API objects, and for health checks. */
