@@ -5,7 +5,6 @@ import java.lang.classfile.ClassFileVersion;
 import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
-import java.lang.classfile.MethodModel;
 import java.net.URI;
 import java.net.URLClassLoader;
 import java.nio.ByteBuffer;
@@ -22,26 +21,16 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.Set;
 import java.util.zip.ZipFile;
 
 /**
- * Rewrites the classes of a jar so that a program starts faster.
+ * Prepares a jar for its start-up caches.
  *
  * <p>Class files older than version 50 (Java 6) are raised to 52 (Java 8) and get stack maps. CDS
- * and the AOT cache skip older ones, and every class that extends one: that would be all of
- * picocli, and everything that implements javax.inject.Provider.
- *
- * <p>When it starts, Protobuf checks whether it runs on Android, and each generated class checks
- * whether the Protobuf library is as new as its compiler. Both answers are known here, and finding
- * them costs a call of etcdctl 25 ms, because the whole jar is searched for Android's classes.
- *
- * <p>Before the first handshake with the JDK's engine, Netty tries whether it may wrap trust managers,
- * which only a JVM in FIPS mode refuses. For that it encrypts and decrypts a key, which costs the
- * first call of kubectl a tenth of a second.
+ * and the AOT cache skip older ones, and every class that extends one: that would be everything
+ * that implements javax.inject.Provider. What the classes do stays the same.
  *
  * <p>The jar ends with a digest of its contents, as the comment of the zip file. By that the
  * launchers know which start-up caches belong to it (see {@code hack/lib/flags}).
@@ -54,15 +43,6 @@ final class PrepareClasses {
 
     private static final int OLDEST_CACHED = 50;
     private static final int JAVA_8 = 52;
-
-    /** Methods whose bodies are removed, by class. Those that return something return null. */
-    private static final Map<String, Set<String>> NEEDLESS =
-            Map.of(
-                    "/com/google/protobuf/Android.class", Set.of("getClassForName"),
-                    "/com/google/protobuf/RuntimeVersion.class",
-                            Set.of("<clinit>", "validateProtobufGencodeVersion"),
-                    "/io/netty/handler/ssl/JdkSslServerContext.class",
-                            Set.of("checkIfWrappingTrustManagerIsSupported"));
 
     private PrepareClasses() {}
 
@@ -113,10 +93,6 @@ final class PrepareClasses {
                             if (file.toString().endsWith(".class") && version(file) < OLDEST_CACHED) {
                                 Files.write(file, raise(classFile, Files.readAllBytes(file)));
                             }
-                            Set<String> needless = NEEDLESS.get(file.toString());
-                            if (needless != null) {
-                                Files.write(file, empty(Files.readAllBytes(file), needless));
-                            }
                             return FileVisitResult.CONTINUE;
                         }
                     });
@@ -144,37 +120,5 @@ final class PrepareClasses {
         ClassTransform rebuilt =
                 ClassTransform.transformingMethodBodies((builder, element) -> builder.with(element));
         return classFile.transformClass(model, version.andThen(rebuilt));
-    }
-
-    private static byte[] empty(byte[] bytes, Set<String> methods) {
-        ClassFile classFile = ClassFile.of();
-        ClassModel model = classFile.parse(bytes);
-        Set<String> found = new HashSet<>(methods);
-        byte[] emptied =
-                classFile.transformClass(
-                        model,
-                        (builder, element) -> {
-                            if (element instanceof MethodModel method
-                                    && methods.contains(method.methodName().stringValue())) {
-                                found.remove(method.methodName().stringValue());
-                                builder.withMethodBody(
-                                        method.methodName(),
-                                        method.methodType(),
-                                        method.flags().flagsMask(),
-                                        code -> {
-                                            if (method.methodTypeSymbol().returnType().isPrimitive()) {
-                                                code.return_();
-                                            } else {
-                                                code.aconst_null().areturn();
-                                            }
-                                        });
-                            } else {
-                                builder.with(element);
-                            }
-                        });
-        if (!found.isEmpty()) {
-            throw new IllegalStateException(model.thisClass().name() + " has no " + found);
-        }
-        return emptied;
     }
 }
