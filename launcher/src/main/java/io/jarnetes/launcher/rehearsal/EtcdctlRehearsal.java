@@ -1,8 +1,9 @@
-package io.jarnetes.launcher;
+package io.jarnetes.launcher.rehearsal;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
 import io.jarnetes.etcd.extras.EtcdctlV2;
+import io.jarnetes.launcher.Launcher;
 import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.jarnetes.launcher;
+package io.jarnetes.launcher.rehearsal;
 
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.KubeConfig;
@@ -7,6 +7,7 @@ import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Lease;
+import io.jarnetes.launcher.Launcher;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.snapshots.Snapshots;
