@@ -33,9 +33,6 @@ final class RaftLoop {
     private volatile boolean ended;
     private volatile long applied;
 
-    /** Whether the last task expects more input soon. Only for the raft thread. */
-    private boolean inputExpected;
-
     /**
      * @param warnNanos the delay from which a late loop is logged; the cause is a pause of the JVM
      *     or a slow disk
@@ -94,14 +91,6 @@ final class RaftLoop {
         }
     }
 
-    /**
-     * Lets the loop sleep past its next tick, because the calling task expects more input soon. The
-     * late tick runs before that input, so the order stays the same. The next task cancels this.
-     */
-    void expectInput() {
-        inputExpected = true;
-    }
-
     /** Notes the applied index, which the next round uses. */
     void applied(long index) {
         applied = index;
@@ -141,8 +130,7 @@ final class RaftLoop {
             long nextTick = System.nanoTime() + tickNanos;
             while (!stopped) {
                 nextTick = round(nextTick);
-                // Less than a whole tick, which would count as missed.
-                rest(inputExpected ? nextTick + tickNanos * 9 / 10 : nextTick);
+                rest(nextTick);
             }
         } finally {
             end();
@@ -153,15 +141,12 @@ final class RaftLoop {
         // Reset this first: input that arrives from here on is either seen below or causes another
         // round.
         woken = false;
-        long next = inputExpected ? tickIfDue(nextTick) : nextTick;
-        inputExpected = false;
         Runnable task = inbox.poll();
         for (int i = 1; task != null; i++) {
-            inputExpected = false;
             task.run();
             task = i < MAX_TASKS_A_ROUND ? inbox.poll() : null;
         }
-        next = tickIfDue(next);
+        long next = tickIfDue(nextTick);
         driver.node().appliedTo(Math.max(applied, driver.node().applied()));
         reads.poll();
         driver.process();

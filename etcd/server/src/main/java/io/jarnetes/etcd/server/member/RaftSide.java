@@ -10,7 +10,6 @@ import io.jarnetes.etcd.raft.message.ConfChange;
 import io.jarnetes.etcd.raft.message.ConfState;
 import io.jarnetes.etcd.raft.message.Entry;
 import io.jarnetes.etcd.raft.message.Message;
-import io.jarnetes.etcd.raft.message.MessageType;
 import io.jarnetes.etcd.raft.message.Snapshot;
 import io.jarnetes.etcd.server.apply.ServerError;
 import io.jarnetes.etcd.server.boot.BootState;
@@ -208,9 +207,6 @@ final class RaftSide implements DriverEvents {
             received.leave(message);
             lostLeader.heard(message.from());
             driver.step(message);
-            if (message.type() == MessageType.MSG_HEARTBEAT) {
-                loop.expectInput();
-            }
         });
     }
 

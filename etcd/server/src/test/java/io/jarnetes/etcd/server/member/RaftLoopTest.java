@@ -37,7 +37,6 @@ final class RaftLoopTest {
     private static final long WAIT_SECONDS = 20;
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    private final AtomicInteger ticks = new AtomicInteger();
     private final Disk disk = new Disk();
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private final Applied applier = new Applied();
@@ -61,7 +60,7 @@ final class RaftLoopTest {
                 reads,
                 tickNanos,
                 Long.MAX_VALUE,
-                ticks::incrementAndGet,
+                () -> {},
                 new Supervisor(Log.none(), failure::complete),
                 Log.none());
     }
@@ -121,20 +120,6 @@ final class RaftLoopTest {
         CompletableFuture<Void> read = reads.await();
         disk.open.countDown();
         assertThat(read.get(WAIT_SECONDS, TimeUnit.SECONDS)).isNull();
-    }
-
-    /** Otherwise a follower would never notice that its leader has fallen silent. */
-    @Test
-    void ticksGoOnIfExpectedInputNeverComes() {
-        loop.start();
-        int before =
-                loop.ask(
-                                () -> {
-                                    loop.expectInput();
-                                    return ticks.get();
-                                })
-                        .join();
-        Eventually.until("ten more ticks", () -> ticks.get() >= before + 10);
     }
 
     /** The loop ends and reports the reason, and no entry that couldn't be written is applied. */
