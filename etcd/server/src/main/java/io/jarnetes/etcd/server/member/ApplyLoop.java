@@ -7,15 +7,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
-/**
- * The apply thread. It takes entries, snapshots and tasks in the order in which they came. While it
- * has nothing to do, the raft thread may stand in for it; the handler never runs on both at once.
- */
+/** The apply thread. It takes entries, snapshots and tasks in the order in which they came. */
 final class ApplyLoop {
     private static final long IDLE_MILLIS = 1_000;
 
@@ -30,9 +24,6 @@ final class ApplyLoop {
 
         /** Whether changes wait for their commit. */
         boolean uncommitted();
-
-        /** Whether the raft thread may apply these entries itself. */
-        boolean suitsRaftThread(List<Entry> entries);
     }
 
     private final Handler handler;
@@ -41,17 +32,8 @@ final class ApplyLoop {
     private final long commitMillis;
     private volatile boolean ended;
 
-    /** The number of tasks that are queued or running. */
-    private final AtomicInteger unfinished = new AtomicInteger();
-
-    /** Held while the handler runs. Guards the two fields below. */
-    private final ReentrantLock working = new ReentrantLock();
-
-    /** Whether all work from before the stop is done. */
+    /** Whether all work from before the stop is done. Only for the apply thread. */
     private boolean finished;
-
-    /** Whether the apply thread will wake by itself in time for the next commit. */
-    private boolean watchesCommit;
 
     /**
      * @param commitMillis how long a change may wait for its commit
@@ -68,29 +50,7 @@ final class ApplyLoop {
 
     /** Takes committed entries from the raft thread. */
     void entries(List<Entry> entries) {
-        if (!appliedAtOnce(entries)) {
-            execute(() -> handler.entries(entries));
-        }
-    }
-
-    /**
-     * Applies entries on the calling thread if nothing else is waiting. Waking the apply thread
-     * takes a tenth of the time of a write.
-     */
-    private boolean appliedAtOnce(List<Entry> entries) {
-        if (unfinished.get() > 0 || !working.tryLock()) {
-            return false;
-        }
-        try {
-            if (!watchesCommit || !handler.suitsRaftThread(entries)) {
-                return false;
-            }
-            handler.entries(entries);
-            handler.settle();
-            return true;
-        } finally {
-            working.unlock();
-        }
+        execute(() -> handler.entries(entries));
     }
 
     void snapshot(Snapshot snapshot) {
@@ -102,7 +62,6 @@ final class ApplyLoop {
      * if somebody waits for its result.
      */
     void execute(Runnable task) {
-        unfinished.incrementAndGet();
         queue.add(task);
         if (ended) {
             Question.refuseAll(queue);
@@ -141,30 +100,19 @@ final class ApplyLoop {
     private void run() {
         try {
             while (!finished) {
-                work(queue.poll(watchesCommit ? commitMillis : IDLE_MILLIS, TimeUnit.MILLISECONDS));
+                long millis = handler.uncommitted() ? commitMillis : IDLE_MILLIS;
+                Runnable task = queue.poll(millis, TimeUnit.MILLISECONDS);
+                if (task != null) {
+                    task.run();
+                }
+                if (!finished) {
+                    handler.settle();
+                }
             }
         } catch (InterruptedException e) {
             throw new IllegalStateException("the apply thread was interrupted", e);
         } finally {
             end();
-        }
-    }
-
-    private void work(@Nullable Runnable task) {
-        working.lock();
-        try {
-            // If the task fails or ends the loop, this keeps the raft thread from applying more.
-            watchesCommit = false;
-            if (task != null) {
-                task.run();
-                unfinished.decrementAndGet();
-            }
-            if (!finished) {
-                handler.settle();
-                watchesCommit = handler.uncommitted();
-            }
-        } finally {
-            working.unlock();
         }
     }
 }

@@ -193,19 +193,6 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
         return stores.backend().pending() > 0;
     }
 
-    /**
-     * Only a lone write of a lone member. An entry can take long, and peers would miss the raft
-     * thread meanwhile. A batch means that more writes are on their way, whose sync can overlap
-     * with it. A change of the configuration waits for the raft thread.
-     */
-    @Override
-    public boolean suitsRaftThread(List<Entry> entries) {
-        ConfState members = applier.confState();
-        return entries.size() == 1
-                && entries.getFirst().type() == EntryType.NORMAL
-                && members.voters().size() + members.learners().size() == 1;
-    }
-
     @Override
     public void entries(List<Entry> entries) {
         long start = System.nanoTime();

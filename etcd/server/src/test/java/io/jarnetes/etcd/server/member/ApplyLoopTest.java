@@ -2,7 +2,6 @@ package io.jarnetes.etcd.server.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.raft.message.Entry;
@@ -29,12 +28,9 @@ final class ApplyLoopTest {
             new ApplyLoop("test-apply", handler, 1, new Supervisor(Log.none(), failure::complete));
     private long index;
 
-    /** Only the loop's lock keeps its fields consistent. */
     private final class Recorder implements ApplyLoop.Handler {
         private final List<Long> applied = new ArrayList<>();
         private final AtomicInteger onRaftThread = new AtomicInteger();
-        private volatile boolean uncommitted = true;
-        private volatile boolean suits = true;
 
         @Override
         public void entries(List<Entry> entries) {
@@ -54,12 +50,7 @@ final class ApplyLoopTest {
 
         @Override
         public boolean uncommitted() {
-            return uncommitted;
-        }
-
-        @Override
-        public boolean suitsRaftThread(List<Entry> entries) {
-            return suits;
+            return true;
         }
     }
 
@@ -78,36 +69,26 @@ final class ApplyLoopTest {
         loop.entries(List.of(new Entry(EntryType.NORMAL, 1, ++index, Entry.NO_DATA)));
     }
 
-    private void commitUntilAppliedAtOnce() {
-        Eventually.until(
-                "the raft thread applies an entry",
-                () -> {
-                    commit();
-                    return handler.onRaftThread.get() > 0;
-                });
-    }
-
     private List<Long> applied() {
         return loop.ask(() -> List.copyOf(handler.applied)).join();
     }
 
     @Test
-    void entriesKeepTheirOrderWhicheverThreadAppliesThem() {
-        commitUntilAppliedAtOnce();
+    void entriesAreAppliedInOrderOnTheApplyThread() {
         Random random = new Random(1);
         for (int i = 0; i < ENTRIES; i++) {
-            handler.suits = random.nextInt(4) > 0;
             commit();
             if (random.nextInt(8) == 0) {
                 loop.ask(() -> true).join();
             }
         }
         assertThat(applied()).isEqualTo(LongStream.rangeClosed(1, index).boxed().toList());
+        assertThat(handler.onRaftThread).hasValue(0);
     }
 
     @Test
     void anEntryWaitsBehindARunningTask() {
-        commitUntilAppliedAtOnce();
+        commit();
         long before = index;
         CompletableFuture<Void> release = new CompletableFuture<>();
         CompletableFuture<Integer> seen =
@@ -122,19 +103,8 @@ final class ApplyLoopTest {
     }
 
     @Test
-    void theFirstChangeAfterACommitWakesTheApplyThreadForTheNextOne() {
-        handler.uncommitted = false;
-        for (int i = 0; i < 100; i++) {
-            applied();
-            commit();
-        }
-        assertThat(applied()).hasSize(100);
-        assertThat(handler.onRaftThread).hasValue(0);
-    }
-
-    @Test
     void nothingIsAppliedAfterTheStop() {
-        commitUntilAppliedAtOnce();
+        commit();
         loop.stop();
         commit();
         assertThat(handler.applied).doesNotContain(index);
