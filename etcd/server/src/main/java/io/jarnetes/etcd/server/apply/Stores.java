@@ -7,6 +7,7 @@ import io.jarnetes.etcd.storage.lease.Lessor;
 import io.jarnetes.etcd.storage.membership.RaftCluster;
 import io.jarnetes.etcd.storage.mvcc.Mvcc;
 import io.jarnetes.etcd.storage.v2store.V2Store;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * leader.
  */
 public final class Stores {
+    private static final long RETRY_COMMIT_NANOS = 100_000;
+
     private final Mvcc mvcc;
     private final Lessor lessor;
     private final AuthStore auth;
@@ -69,6 +72,13 @@ public final class Stores {
 
     public @Nullable V2Store v2() {
         return v2;
+    }
+
+    /** Commits all changes, and waits for that. Only for the apply thread. */
+    public void commitAll() {
+        while (!backend.commit()) {
+            LockSupport.parkNanos(RETRY_COMMIT_NANOS);
+        }
     }
 
     /** The data for {@code .snap} files and for snapshots that are sent to other members. */

@@ -6,7 +6,7 @@ import io.jarnetes.etcd.raft.message.ConfState;
  * The order in which members campaign if they all have the same reason at the same time: by id,
  * with a pause between them, so that they don't split the votes.
  */
-public final class CampaignTurns {
+final class CampaignTurns {
     private static final int TICKS_BETWEEN_MEMBERS = 2;
 
     private CampaignTurns() {}
@@ -16,7 +16,7 @@ public final class CampaignTurns {
      *
      * @param gone a voter that won't campaign; 0 for none
      */
-    public static long ticksBefore(long member, ConfState members, long gone) {
+    static long ticksBefore(long member, ConfState members, long gone) {
         long before =
                 members.voters().stream()
                         .filter(v -> v != gone && Long.compareUnsigned(v, member) < 0)

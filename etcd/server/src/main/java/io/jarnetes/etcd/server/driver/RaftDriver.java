@@ -122,6 +122,11 @@ public final class RaftDriver {
         return node.applyConfChange(change);
     }
 
+    /** Tells the core what is applied. Ignores an index that the core has passed already. */
+    public void appliedTo(long index) {
+        node.appliedTo(Math.max(index, node.applied()));
+    }
+
     /** Carries out all ready work. */
     public void process() {
         while (node.hasReady()) {

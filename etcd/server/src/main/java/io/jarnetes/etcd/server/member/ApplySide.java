@@ -6,7 +6,6 @@ import io.jarnetes.etcd.proto.etcdserverpb.AlarmType;
 import io.jarnetes.etcd.raft.message.ConfChange;
 import io.jarnetes.etcd.raft.message.ConfState;
 import io.jarnetes.etcd.raft.message.Entry;
-import io.jarnetes.etcd.raft.message.EntryType;
 import io.jarnetes.etcd.raft.message.Message;
 import io.jarnetes.etcd.raft.message.Snapshot;
 import io.jarnetes.etcd.server.apply.Applier;
@@ -19,6 +18,8 @@ import io.jarnetes.etcd.server.boot.BootState;
 import io.jarnetes.etcd.server.boot.StoreOpener;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.driver.AppliedWaits;
+import io.jarnetes.etcd.server.driver.ApplyDriver;
+import io.jarnetes.etcd.server.driver.SnapshotSchedule;
 import io.jarnetes.etcd.server.metrics.ServerMetrics;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.jarnetes.etcd.server.peer.Transport;
@@ -34,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * other parts of the member.
  */
 final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Committed {
-    /** Raft may be waiting until batches larger than this are applied, so it is told at once. */
-    private static final long REPORT_BYTES = 64 * 1024;
+    /** After how many entries the log in memory is shortened; the same as upstream since 3.6. */
+    private static final int MEMORY_COUNT = 100;
 
     private final BootState boot;
     private final Stores stores;
@@ -49,8 +50,7 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
     private final Proposals proposals;
     private final AppliedWaits applied;
     private final ApplyLoop loop;
-    private final Applier applier;
-    private final Snapshots snapshots;
+    private final ApplyDriver driver;
     private final SnapshotTransfer transfer;
     private final KnownPeers peers;
     private final Compactor compactor;
@@ -83,8 +83,12 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
         warningNanos = config.timing().warningApply().toNanos();
         peers = new KnownPeers(boot, runtime, metrics, supervisor);
         transfer = new SnapshotTransfer(boot, opener, runtime, log);
-        snapshots =
-                new Snapshots(config.storage(), boot.storage().snapshot().metadata().index(), log);
+        SnapshotSchedule snapshots =
+                new SnapshotSchedule(
+                        config.storage().snapshotCount(),
+                        MEMORY_COUNT,
+                        boot.storage().snapshot().metadata().index(),
+                        log);
         compactor =
                 new Compactor(
                         stores,
@@ -93,7 +97,7 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
                         config.storage().compactionSleep().toMillis(),
                         supervisor,
                         log);
-        applier =
+        Applier applier =
                 new Applier(
                         stores,
                         quota,
@@ -101,6 +105,7 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
                         raft.confState(),
                         config.compatibility().applyRules(),
                         log);
+        driver = new ApplyDriver(stores, applier, applied, snapshots, raft);
         loop =
                 new ApplyLoop(
                         "etcd-apply-" + config.name(),
@@ -178,14 +183,12 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
         if (network == null) {
             return;
         }
-        if (applied.applied() < stores.backend().consistentIndex()) {
-            // During the replay after a restart, the database is ahead of the replayed entries and
-            // of the configuration that would be sent with it. So fail the transfer; the follower
-            // will ask again.
+        Snapshot snapshot = driver.snapshotToSend();
+        if (snapshot == null) {
             raft.reportSnapshot(message.to(), false);
             return;
         }
-        transfer.send(network, message, applier.confState());
+        transfer.send(network, message, snapshot);
     }
 
     @Override
@@ -196,21 +199,7 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
     @Override
     public void entries(List<Entry> entries) {
         long start = System.nanoTime();
-        long bytes = 0;
-        boolean reconfigured = false;
-        for (Entry entry : entries) {
-            applier.apply(entry);
-            bytes += entry.data().length;
-            reconfigured |= entry.type() == EntryType.CONF_CHANGE;
-        }
-        long last = entries.getLast().index();
-        applied.advance(last);
-        raft.applied(last);
-        if (reconfigured) {
-            raft.reconfigured(last);
-        } else if (bytes > REPORT_BYTES) {
-            raft.wake();
-        }
+        driver.apply(entries);
         proposals.flush();
         if (events != null) {
             events.applied();
@@ -218,30 +207,9 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
         if (System.nanoTime() - start > warningNanos) {
             metrics.slowApplies.inc();
         }
-        snapshots.added(bytes);
-        // During the replay after a restart, the database is ahead of the configuration that a
-        // snapshot would contain.
-        boolean current = last >= stores.backend().consistentIndex();
-        if (current && snapshots.due(last)) {
-            snapshot();
-        } else if (snapshots.forgets(last)) {
-            snapshots.forgotten(last);
-            raft.forget(last, applier.confState());
+        if (driver.shortenLog()) {
+            transfer.release(applied.applied());
         }
-    }
-
-    /**
-     * Commits everything up to the applied index to the database, then records the snapshot in the
-     * log.
-     */
-    private void snapshot() {
-        Backend backend = stores.backend();
-        EtcdMember.commitAll(backend);
-        long index = backend.consistentIndex();
-        byte[] data = stores.snapshotJson();
-        snapshots.taken(index);
-        raft.snapshot(index, applier.confState(), data);
-        transfer.release(index);
     }
 
     @Override
@@ -250,11 +218,8 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
         log.info("applying snapshot", "incoming-leader-snapshot-index", index);
         metrics.snapshotApplying.set(1);
         transfer.install(snapshot);
-        applier.restored(snapshot.metadata().confState());
-        snapshots.taken(index);
         peers.replaced();
-        applied.advance(index);
-        raft.applied(index);
+        driver.restored(snapshot.metadata());
         metrics.snapshotApplying.set(0);
         log.info("applied snapshot", "incoming-leader-snapshot-index", index);
     }

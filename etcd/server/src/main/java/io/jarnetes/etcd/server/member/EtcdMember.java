@@ -381,7 +381,7 @@ public final class EtcdMember {
     public CompletableFuture<Backend.Snapshot> databaseSnapshot() {
         return core.apply()
                 .ask(stores -> {
-                    commitAll(stores.backend());
+                    stores.commitAll();
                     return stores.backend().snapshot();
                 });
     }
@@ -390,7 +390,7 @@ public final class EtcdMember {
     public CompletableFuture<Backend> committedDatabase() {
         return core.apply()
                 .ask(stores -> {
-                    commitAll(stores.backend());
+                    stores.commitAll();
                     return stores.backend();
                 });
     }
@@ -398,11 +398,5 @@ public final class EtcdMember {
     /** Runs {@code work} on the apply thread, between two entries. */
     public <T> CompletableFuture<T> onApply(Function<Stores, T> work) {
         return core.apply().ask(work);
-    }
-
-    static void commitAll(Backend backend) {
-        while (!backend.commit()) {
-            java.util.concurrent.locks.LockSupport.parkNanos(100_000);
-        }
     }
 }

@@ -15,14 +15,18 @@ import io.jarnetes.etcd.server.apply.ServerError;
 import io.jarnetes.etcd.server.boot.BootState;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.driver.AppliedWaits;
+import io.jarnetes.etcd.server.driver.ApplyDriver;
+import io.jarnetes.etcd.server.driver.Campaign;
 import io.jarnetes.etcd.server.driver.DriverEvents;
 import io.jarnetes.etcd.server.driver.LostLeader;
 import io.jarnetes.etcd.server.driver.RaftDriver;
+import io.jarnetes.etcd.server.driver.RaftRounds;
 import io.jarnetes.etcd.server.driver.ReadIndexer;
 import io.jarnetes.etcd.server.driver.WalLog;
 import io.jarnetes.etcd.server.metrics.ServerMetrics;
 import io.jarnetes.etcd.server.peer.ReceiveBuffers;
 import io.jarnetes.etcd.server.peer.Transport;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * A member's raft thread and the objects that belong to it. Any thread may call the methods; the
  * work is done on the raft thread.
  */
-final class RaftSide implements DriverEvents {
+final class RaftSide implements DriverEvents, ApplyDriver.Raft {
     private static final long RETRY_READ_MILLIS = 500;
 
     /** How many requests of clients may wait for the raft thread. */
@@ -62,6 +66,7 @@ final class RaftSide implements DriverEvents {
     }
 
     private final EtcdConfig config;
+    private final Log log;
     private final RaftDriver driver;
     private final ReadIndexer reads;
     private final RaftLoop loop;
@@ -86,6 +91,7 @@ final class RaftSide implements DriverEvents {
             Supervisor supervisor,
             Log log) {
         this.config = config;
+        this.log = log;
         this.proposals = proposals;
         long tickMillis = config.timing().heartbeat().toMillis();
         int requestTicks = (int) (config.timing().request().toMillis() / tickMillis);
@@ -117,16 +123,10 @@ final class RaftSide implements DriverEvents {
                         requestTicks,
                         ServerError.TIMEOUT.exception(),
                         metrics.slowReadIndexes::inc);
-        loop =
-                new RaftLoop(
-                        "etcd-raft-" + config.name(),
-                        driver,
-                        reads,
-                        tickMillis * 1_000_000,
-                        config.timing().election().toNanos() / 3,
-                        this::ticked,
-                        supervisor,
-                        log);
+        RaftRounds rounds =
+                new RaftRounds(
+                        driver, reads, System::nanoTime, tickMillis * 1_000_000, this::ticked);
+        loop = new RaftLoop("etcd-raft-" + config.name(), rounds, supervisor);
     }
 
     private static Config raftConfig(EtcdConfig config, BootState boot, Log log) {
@@ -163,8 +163,8 @@ final class RaftSide implements DriverEvents {
         walLog.close();
     }
 
-    /** Wakes the thread to check its input again. */
-    void wake() {
+    @Override
+    public void wake() {
         RaftLoop running = loop;
         // The reads are made before the loop.
         if (running != null) {
@@ -259,29 +259,26 @@ final class RaftSide implements DriverEvents {
 
     // Reports from the apply thread
 
-    /** Notes that everything up to this index is applied; the next round uses it. */
-    void applied(long index) {
+    @Override
+    public void applied(long index) {
         loop.applied(index);
     }
 
-    /**
-     * Like {@link #applied}, if a conf change was among the entries. It is handled at once, because
-     * the member can't campaign before that.
-     */
-    void reconfigured(long index) {
+    @Override
+    public void reconfigured(long index) {
         loop.execute(() -> {
-            driver.node().appliedTo(Math.max(index, driver.node().applied()));
+            driver.appliedTo(index);
             campaign.configured();
         });
     }
 
-    /** Drops old applied entries from the log in memory. */
-    void forget(long index, ConfState state) {
+    @Override
+    public void forget(long index, ConfState state) {
         loop.execute(() -> driver.forget(index, state, config.storage().snapshotCatchUpEntries()));
     }
 
-    /** Records in the log that the database on disk has everything up to this index. */
-    void snapshot(long index, ConfState state, byte[] data) {
+    @Override
+    public void snapshot(long index, ConfState state, byte[] data) {
         loop.execute(() ->
                 driver.snapshot(index, state, data, config.storage().snapshotCatchUpEntries()));
     }
@@ -318,11 +315,17 @@ final class RaftSide implements DriverEvents {
         campaign.leaderSeen();
     }
 
-    private void ticked() {
+    private void ticked(long lateNanos) {
         leadership.ticked(driver.hardState());
         campaign.tick();
         lostLeader.tick();
         leadership.expire(proposals);
+        if (lateNanos > config.timing().election().toNanos() / 3) {
+            log.warn(
+                    "raft loop was late; the process was paused, or the disk is slow",
+                    "late",
+                    Duration.ofNanos(lateNanos));
+        }
     }
 
     @Override

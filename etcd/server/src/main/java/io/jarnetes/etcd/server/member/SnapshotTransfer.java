@@ -1,11 +1,9 @@
 package io.jarnetes.etcd.server.member;
 
 import io.jarnetes.base.log.Log;
-import io.jarnetes.etcd.raft.message.ConfState;
 import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.raft.message.Message;
 import io.jarnetes.etcd.raft.message.Snapshot;
-import io.jarnetes.etcd.raft.message.SnapshotMetadata;
 import io.jarnetes.etcd.server.apply.Stores;
 import io.jarnetes.etcd.server.boot.BootState;
 import io.jarnetes.etcd.server.boot.StoreOpener;
@@ -38,22 +36,15 @@ final class SnapshotTransfer {
      * Sends the present database.
      *
      * @param message the core's message, without the database
-     * @param conf the configuration at the applied index
+     * @param snapshot describes the database, which must be committed
      */
-    void send(Transport network, Message message, ConfState conf) {
-        EtcdMember.commitAll(stores.backend());
+    void send(Transport network, Message message, Snapshot snapshot) {
         Backend.Snapshot database = stores.backend().snapshot();
-        SnapshotMetadata at =
-                new SnapshotMetadata(
-                        conf,
-                        stores.backend().consistentIndex(),
-                        stores.backend().consistentTerm());
-        Snapshot snapshot = new Snapshot(stores.snapshotJson(), at);
         Message merged = message.toBuilder().snapshot(snapshot).build();
         log.info(
                 "sending database snapshot",
                 "snapshot-index",
-                at.index(),
+                snapshot.metadata().index(),
                 "remote-peer-id",
                 Ids.hex(message.to()),
                 "bytes",

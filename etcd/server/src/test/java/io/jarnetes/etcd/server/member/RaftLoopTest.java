@@ -21,6 +21,7 @@ import io.jarnetes.etcd.server.driver.AppliedWaits;
 import io.jarnetes.etcd.server.driver.DriverEvents;
 import io.jarnetes.etcd.server.driver.DurableLog;
 import io.jarnetes.etcd.server.driver.RaftDriver;
+import io.jarnetes.etcd.server.driver.RaftRounds;
 import io.jarnetes.etcd.server.driver.ReadIndexer;
 import java.util.List;
 import java.util.Random;
@@ -56,13 +57,8 @@ final class RaftLoopTest {
     private RaftLoop loop(long tickNanos) {
         return new RaftLoop(
                 "test-raft",
-                driver,
-                reads,
-                tickNanos,
-                Long.MAX_VALUE,
-                () -> {},
-                new Supervisor(Log.none(), failure::complete),
-                Log.none());
+                new RaftRounds(driver, reads, System::nanoTime, tickNanos, late -> {}),
+                new Supervisor(Log.none(), failure::complete));
     }
 
     private void wake() {

@@ -1,8 +1,8 @@
 package io.jarnetes.etcd.server.simulation;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.raft.log.MemoryStorage;
+import io.jarnetes.etcd.raft.message.ConfChange;
 import io.jarnetes.etcd.raft.message.ConfChangeV2;
 import io.jarnetes.etcd.raft.message.ConfState;
 import io.jarnetes.etcd.raft.message.Entry;
@@ -10,8 +10,16 @@ import io.jarnetes.etcd.raft.message.EntryType;
 import io.jarnetes.etcd.raft.message.Message;
 import io.jarnetes.etcd.raft.message.Snapshot;
 import io.jarnetes.etcd.raft.message.SnapshotMetadata;
+import io.jarnetes.etcd.server.apply.Applier;
+import io.jarnetes.etcd.server.apply.ApplyEvents;
+import io.jarnetes.etcd.server.apply.ApplyResult;
+import io.jarnetes.etcd.server.apply.ApplyRules;
+import io.jarnetes.etcd.server.apply.Quota;
+import io.jarnetes.etcd.server.apply.Stores;
 import io.jarnetes.etcd.server.driver.AppliedWaits;
+import io.jarnetes.etcd.server.driver.ApplyDriver;
 import io.jarnetes.etcd.server.driver.RaftDriver;
+import io.jarnetes.etcd.server.driver.SnapshotSchedule;
 import io.jarnetes.etcd.server.simulation.checks.Command;
 import io.jarnetes.etcd.server.simulation.checks.Happening;
 import io.jarnetes.etcd.server.simulation.checks.Outcome;
@@ -25,12 +33,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The apply thread of one life of a member: brings committed entries into the database, and lags
- * behind the raft thread.
+ * The apply thread of one life of a member: runs the real {@link ApplyDriver} and {@link Applier},
+ * compares their results with the model, and lags behind the raft thread.
  */
-final class ApplySide {
-    private static final int CATCH_UP_ENTRIES = 10;
-
+final class ApplySide implements ApplyEvents {
     /**
      * After how many entries the log in memory is shortened, which happens more often than on disk.
      */
@@ -51,27 +57,41 @@ final class ApplySide {
     private final ArrayDeque<Runnable> queue = new ArrayDeque<>();
     private final Map<Integer, Consumer<Answer>> waiting = new HashMap<>();
     private final Connections connections = new Connections();
-    private Machine machine;
-    private ConfState confState;
-    private long snapshotAt;
-    private long forgottenAt;
+    private final Machine machine;
+    private final Applier applier;
+    private final ApplyDriver applying;
     private boolean over;
 
-    ApplySide(Member member, World world, Durable durable, Boot boot, RaftDriver driver) {
+    ApplySide(
+            Member member,
+            World world,
+            Durable durable,
+            Boot boot,
+            RaftDriver driver,
+            ApplyDriver.Raft raft) {
         this.member = member;
         this.world = world;
         this.durable = durable;
         this.driver = driver;
         storage = boot.storage();
         SnapshotMetadata snapshot = storage.snapshot().metadata();
-        snapshotAt = snapshot.index();
-        confState = snapshot.confState();
-        applied = new AppliedWaits(snapshotAt);
-        machine = new Machine(boot.database(), driver::syncedIndex);
-        checkStart();
+        applied = new AppliedWaits(snapshot.index());
+        machine = new Machine(member.id(), boot.database(), driver::syncedIndex);
+        Stores stores = machine.stores();
+        Quota none = new Quota(stores, -1, ApplyRules.V3_6);
+        applier =
+                new Applier(stores, none, this, snapshot.confState(), ApplyRules.V3_6, Log.none());
+        SnapshotSchedule schedule =
+                new SnapshotSchedule(
+                        world.profile().snapshotEntries(),
+                        FORGET_ENTRIES,
+                        snapshot.index(),
+                        Log.none());
+        applying = new ApplyDriver(stores, applier, applied, schedule, raft);
+        checkStart(snapshot.index(), snapshot.confState());
     }
 
-    private void checkStart() {
+    private void checkStart(long snapshotAt, ConfState confState) {
         if (machine.index() < snapshotAt) {
             throw new AssertionError(
                     member.id()
@@ -142,7 +162,9 @@ final class ApplySide {
             return;
         }
         task.run();
-        member.whenFree(this::afterApply);
+        if (world.random().nextInt(COMMIT_EVERY) == 0) {
+            commitDatabase();
+        }
     }
 
     private void restore(Snapshot snapshot) {
@@ -150,108 +172,92 @@ final class ApplySide {
         if (!durable.takeReceived(index)) {
             throw new AssertionError("snapshot " + index + " came without its database");
         }
-        // Watchers of the old store have to reconnect.
-        connections.breakAll();
-        machine = new Machine(durable.database(), driver::syncedIndex);
-        confState = snapshot.metadata().confState();
-        snapshotAt = index;
-        world.invariants().configuredBy(member.id(), index, confState);
+        machine.restore(durable.database());
+        world.invariants().configuredBy(member.id(), index, snapshot.metadata().confState());
         world.invariants().reaches(member.id(), machine.index(), machine.stateHash());
         world.tally().count(Happening.SNAPSHOT_INSTALLED);
-        applied.advance(index);
+        applying.restored(snapshot.metadata());
     }
 
-    /**
-     * Like the real member, sends the present state and configuration. During the replay after a
-     * restart, the database may be ahead of the configuration; then the transfer fails and is
-     * repeated later.
-     */
     private void sendSnapshot(Message message) {
-        long index = machine.index();
-        if (index != applied.applied() || !machine.commit()) {
+        Snapshot snapshot = applying.snapshotToSend();
+        if (snapshot == null) {
             driver.node().reportSnapshot(message.to(), false);
             return;
         }
-        SnapshotMetadata at = new SnapshotMetadata(confState, index, storage.term(index));
-        Message merged = message.toBuilder().snapshot(new Snapshot(new byte[0], at)).build();
+        Message merged = message.toBuilder().snapshot(snapshot).build();
         world.network().sendSnapshot(merged, machine.committed());
     }
 
+    /** Cuts the batch after each conf change, so that every configuration can be checked. */
     private void apply(List<Entry> entries) {
-        for (Entry e : entries) {
-            Command command = world.invariants().command(e.index());
-            Outcome expected = world.invariants().outcome(e.index());
-            if (e.type() != EntryType.NORMAL) {
-                applyConfChange(e.index(), ConfChangeV2.of(e));
-            }
-            if (e.index() > machine.index()) {
-                check(e, command, expected);
-            }
-            Consumer<Answer> client = command == null ? null : waiting.remove(command.id());
-            if (client != null) {
-                client.accept(new Answer(e.index(), expected));
+        int from = 0;
+        for (int i = 0; i < entries.size(); i++) {
+            if (entries.get(i).type() != EntryType.NORMAL) {
+                applyChecked(entries.subList(from, i));
+                reconfigure(entries.get(i));
+                from = i + 1;
             }
         }
-        applied.advance(Math.max(entries.getLast().index(), applied.applied()));
+        applyChecked(entries.subList(from, entries.size()));
+        applying.shortenLog();
     }
 
-    private void check(Entry e, @Nullable Command command, Outcome expected) {
-        Outcome outcome = machine.apply(e, command);
-        if (!outcome.equals(expected)) {
-            throw new AssertionError(
-                    new String(e.data(), UTF_8)
-                            + " gives "
-                            + outcome
-                            + " on "
-                            + member.id()
-                            + ", but should give "
-                            + expected);
+    private void applyChecked(List<Entry> entries) {
+        if (entries.isEmpty()) {
+            return;
         }
-        world.invariants().reaches(member.id(), e.index(), machine.stateHash());
+        long last = applied.applied();
+        for (Entry entry : entries) {
+            if (entry.index() != ++last) {
+                throw new AssertionError("applies " + entry + " after " + (last - 1));
+            }
+        }
+        applying.apply(entries);
+        world.invariants().reaches(member.id(), machine.index(), machine.stateHash());
     }
 
-    private void applyConfChange(long index, ConfChangeV2 change) {
-        boolean founding = change.context().length > 0;
-        ConfState before = confState;
-        if (founding || !world.sabotage().dropsConfChange(member.id())) {
-            confState = driver.node().applyConfChange(change);
-        }
+    private void reconfigure(Entry entry) {
+        ConfState before = applier.confState();
+        // An initial member begins with the configuration of all initial members. During the
+        // replay after a restart, it applies them one by one.
+        boolean founding = isFounding();
+        applyChecked(List.of(entry.type() == EntryType.CONF_CHANGE ? entry : applyJoint(entry)));
+        ConfState after = applier.confState();
         if (!founding) {
-            // An initial member begins with the configuration of all initial members. During the
-            // replay after a restart, it applies them one by one.
-            if (world.invariants().configures(member.id(), index, confState)) {
-                world.tally().changed(before, confState, driver.node().softState().lead());
+            if (world.invariants().configures(member.id(), entry.index(), after)) {
+                world.tally().changed(before, after, driver.node().softState().lead());
             }
-            if (isIn(before) && !isIn(confState)) {
+            if (isIn(before) && !isIn(after)) {
                 member.learnsOfItsRemoval();
             }
         }
+    }
+
+    /**
+     * The core supports joint changes, but etcd never proposes them, and the applier refuses them.
+     * Returns an empty entry for the applier to take instead.
+     */
+    private Entry applyJoint(Entry entry) {
+        ConfChangeV2 change = ConfChangeV2.of(entry);
+        if (entry.index() > machine.index()) {
+            ConfChanges.store(change, machine.stores().cluster());
+        }
+        if (!world.sabotage().dropsConfChange(member.id())) {
+            applier.restored(driver.node().applyConfChange(change));
+        }
+        return new Entry(EntryType.NORMAL, entry.term(), entry.index(), Entry.NO_DATA);
+    }
+
+    /** Whether the next entry adds an initial member. */
+    private boolean isFounding() {
+        return applied.applied() < world.profile().founders();
     }
 
     private boolean isIn(ConfState conf) {
         return conf.voters().contains(member.id())
                 || conf.votersOutgoing().contains(member.id())
                 || conf.learners().contains(member.id());
-    }
-
-    /** Back on the raft thread. */
-    private void afterApply() {
-        driver.node().appliedTo(applied.applied());
-        if (world.random().nextInt(COMMIT_EVERY) == 0) {
-            commitDatabase();
-        }
-        // After a restart, the state machine may be ahead of the replayed entries.
-        boolean level = machine.index() == applied.applied();
-        if (level && machine.index() >= snapshotAt + world.profile().snapshotEntries()) {
-            commitDatabase();
-            if (machine.commit()) {
-                snapshotAt = machine.index();
-                driver.snapshot(snapshotAt, confState, new byte[0], CATCH_UP_ENTRIES);
-            }
-        } else if (level && machine.index() > forgottenAt + FORGET_ENTRIES) {
-            forgottenAt = machine.index();
-            driver.forget(forgottenAt, confState, CATCH_UP_ENTRIES);
-        }
     }
 
     /**
@@ -267,5 +273,63 @@ final class ApplySide {
                             + ", but its log is synced only up to "
                             + driver.syncedIndex());
         }
+    }
+
+    // Calls from the applier
+
+    @Override
+    public ConfState applyConfChange(ConfChange change) {
+        boolean dropped = !isFounding() && world.sabotage().dropsConfChange(member.id());
+        return dropped ? applier.confState() : driver.applyConfChange(change);
+    }
+
+    @Override
+    public void done(long requestId, ApplyResult result) {
+        if (requestId == ConfChanges.REQUEST_ID) {
+            if (result.failure() != null) {
+                world.tally().count(Happening.CHANGE_REFUSED);
+            }
+            return;
+        }
+        // The database's index moves on after this call.
+        long index = machine.index() + 1;
+        Command command = world.invariants().command(index);
+        if (command == null || command.id() != requestId) {
+            throw new AssertionError(
+                    member.id() + " answers request " + requestId + " instead of " + command);
+        }
+        Outcome outcome = machine.applied(command, result);
+        Outcome expected = world.invariants().outcome(index);
+        if (!outcome.equals(expected)) {
+            throw new AssertionError(
+                    "%s gives %s on %d, but should give %s"
+                            .formatted(command, outcome, member.id(), expected));
+        }
+        world.invariants().reaches(member.id(), index, machine.stateHash());
+        Consumer<Answer> client = waiting.remove(command.id());
+        if (client != null) {
+            client.accept(new Answer(index, outcome));
+        }
+    }
+
+    @Override
+    public void outOfSpace(long requestId, ApplyResult result) {
+        throw new AssertionError(member.id() + " is out of space, but has no quota");
+    }
+
+    @Override
+    public void termBegun() {
+        // There are no leases to take over.
+    }
+
+    @Override
+    public void memberChanged(
+            long id, io.jarnetes.etcd.storage.membership.@Nullable Member changed) {
+        // The simulated network connects all members from their start.
+    }
+
+    @Override
+    public void compactionScheduled() {
+        // Machine.settle looks for compactions by itself.
     }
 }

@@ -97,7 +97,7 @@ final class Client {
         } else if (random.nextInt(3) == 0) {
             read(member, key());
         } else {
-            write(member, command(load.commands++));
+            write(member, command(++load.commands));
         }
     }
 

@@ -16,7 +16,7 @@ final class Cluster {
         List<RawNode.Peer> founders = new ArrayList<>();
         int count = world.profile().founders();
         for (long id = 1; id <= count; id++) {
-            founders.add(new RawNode.Peer(id, new byte[] {(byte) id}));
+            founders.add(new RawNode.Peer(id, ConfChanges.add(id, false).context()));
         }
         for (long id = 1; id <= count; id++) {
             join(new Member(id, world, this, founders));

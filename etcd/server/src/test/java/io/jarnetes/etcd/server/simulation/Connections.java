@@ -32,17 +32,9 @@ final class Connections {
         };
     }
 
-    /**
-     * Breaks all connections because the watched store was replaced, so all clients have to
-     * reconnect.
-     */
-    void breakAll() {
-        List.copyOf(open).forEach(Runnable::run);
-    }
-
     /** Called when the member stops. */
     void end() {
         over = true;
-        breakAll();
+        List.copyOf(open).forEach(Runnable::run);
     }
 }

@@ -6,16 +6,19 @@ import io.jarnetes.etcd.raft.SoftState;
 import io.jarnetes.etcd.raft.StateType;
 import io.jarnetes.etcd.raft.log.MemoryStorage;
 import io.jarnetes.etcd.raft.message.ConfChange;
-import io.jarnetes.etcd.raft.message.ConfChangeType;
 import io.jarnetes.etcd.raft.message.ConfChangeV2;
+import io.jarnetes.etcd.raft.message.ConfState;
 import io.jarnetes.etcd.raft.message.Entry;
 import io.jarnetes.etcd.raft.message.EntryType;
 import io.jarnetes.etcd.raft.message.Message;
 import io.jarnetes.etcd.raft.message.MessageType;
 import io.jarnetes.etcd.raft.message.Snapshot;
+import io.jarnetes.etcd.server.driver.ApplyDriver;
+import io.jarnetes.etcd.server.driver.Campaign;
 import io.jarnetes.etcd.server.driver.DriverEvents;
 import io.jarnetes.etcd.server.driver.LostLeader;
 import io.jarnetes.etcd.server.driver.RaftDriver;
+import io.jarnetes.etcd.server.driver.RaftRounds;
 import io.jarnetes.etcd.server.driver.ReadIndexer;
 import io.jarnetes.etcd.server.simulation.checks.Command;
 import io.jarnetes.etcd.server.simulation.checks.Happening;
@@ -24,13 +27,15 @@ import io.jarnetes.etcd.server.simulation.storage.Durable;
 import io.jarnetes.etcd.server.simulation.storage.Machine;
 import io.jarnetes.etcd.server.simulation.storage.MemberLog;
 import java.util.List;
+import java.util.Queue;
 import java.util.function.Consumer;
 
 /**
- * One life of a member, from its start to its crash: the raft thread, whose driver the member runs
- * after each call. {@link ApplySide} is the apply thread.
+ * One life of a member, from its start to its crash: the raft thread, whose rounds the member runs.
+ * {@link ApplySide} is the apply thread.
  */
-final class Life implements DriverEvents {
+final class Life implements DriverEvents, ApplyDriver.Raft {
+    private static final int CATCH_UP_ENTRIES = 10;
     private static final int RETRY_READ_TICKS = 5;
     private static final int READ_TIMEOUT_TICKS = 50;
     private static final int SETTLE_TICKS = 3;
@@ -41,6 +46,8 @@ final class Life implements DriverEvents {
     private final MemberLog log;
     private final RaftDriver driver;
     private final ReadIndexer reads;
+    private final RaftRounds rounds;
+    private final Campaign campaign;
     private final LostLeader lostLeader;
     private final ApplySide applying;
     private long led;
@@ -48,6 +55,10 @@ final class Life implements DriverEvents {
     /** The commit index when this member was last the leader. */
     private long committedAs;
 
+    /** The member's own clock, in ticks. It goes on while the raft thread is blocked. */
+    private long clock;
+
+    private long nextTick;
     private int ticks;
     private boolean over;
 
@@ -65,7 +76,8 @@ final class Life implements DriverEvents {
                 new RaftDriver(
                         boot.node(), storage, log, this::send, this, 5 * Boot.ELECTION_TICKS);
         lostLeader = new LostLeader(member.id(), boot.node());
-        applying = new ApplySide(member, world, durable, boot, driver);
+        campaign = new Campaign(member.id(), boot.node());
+        applying = new ApplySide(member, world, durable, boot, driver, this);
         reads =
                 new ReadIndexer(
                         boot.node(),
@@ -76,6 +88,8 @@ final class Life implements DriverEvents {
                         READ_TIMEOUT_TICKS,
                         READ_TIMEOUT,
                         () -> {});
+        rounds = new RaftRounds(driver, reads, () -> clock, 1, late -> ticked());
+        nextTick = rounds.firstTick();
     }
 
     RawNode node() {
@@ -99,9 +113,12 @@ final class Life implements DriverEvents {
         applying.end();
     }
 
-    void tick() {
-        driver.tick();
-        reads.tick();
+    void advanceClock() {
+        clock++;
+    }
+
+    private void ticked() {
+        campaign.tick();
         boolean followed = node().softState().raftState() == StateType.FOLLOWER;
         lostLeader.tick();
         if (followed && node().softState().raftState() != StateType.FOLLOWER) {
@@ -117,6 +134,11 @@ final class Life implements DriverEvents {
         driver.step(message);
     }
 
+    void connected(long peer) {
+        campaign.heard(peer);
+        lostLeader.heard(peer);
+    }
+
     void disconnected(long peer) {
         if (world.profile().preVote()) {
             lostLeader.disconnected(peer);
@@ -128,8 +150,8 @@ final class Life implements DriverEvents {
         driver.propose(command.encode());
     }
 
-    void change(ConfChangeType type, long id) {
-        driver.proposeConfChange(new ConfChange(0, type, id, new byte[0]));
+    void change(ConfChange change) {
+        driver.proposeConfChange(change);
     }
 
     /**
@@ -142,10 +164,9 @@ final class Life implements DriverEvents {
         driver.step(proposal.entries(List.of(entry)).build());
     }
 
-    /** Carries out all ready work; returns how long the disk was busy, in microseconds. */
-    long drive() {
-        reads.poll();
-        driver.process();
+    /** Runs one round; returns how long the disk was busy, in microseconds. */
+    long round(Queue<Runnable> inbox) {
+        nextTick = rounds.run(inbox, nextTick);
         if (isLeader()) {
             leads();
         }
@@ -200,6 +221,7 @@ final class Life implements DriverEvents {
     public void softState(SoftState state) {
         if (state.lead() != 0) {
             reads.leaderChanged();
+            campaign.leaderSeen();
         }
     }
 
@@ -225,6 +247,46 @@ final class Life implements DriverEvents {
     @Override
     public void snapshotWanted(Message message) {
         applying.snapshotWanted(message);
+    }
+
+    @Override
+    public void applied(long index) {
+        rounds.applied(index);
+    }
+
+    @Override
+    public void reconfigured(long index) {
+        onRaftThread(() -> {
+            driver.appliedTo(index);
+            campaign.configured();
+        });
+    }
+
+    @Override
+    public void wake() {
+        onRaftThread(() -> {});
+    }
+
+    @Override
+    public void forget(long index, ConfState state) {
+        onRaftThread(() -> driver.forget(index, state, CATCH_UP_ENTRIES));
+    }
+
+    @Override
+    public void snapshot(long index, ConfState state, byte[] data) {
+        onRaftThread(() -> driver.snapshot(index, state, data, CATCH_UP_ENTRIES));
+    }
+
+    /** The task may crash the member, so it waits until the apply thread has ended its step. */
+    private void onRaftThread(Runnable task) {
+        world.timeline()
+                .in(
+                        0,
+                        () -> {
+                            if (!over) {
+                                member.whenFree(task);
+                            }
+                        });
     }
 
     @Override

@@ -109,7 +109,13 @@ final class Member {
         busyUntil = world.timeline().now();
         int born = lives;
         world.timeline().in(world.random().nextLong(tickMicros), () -> tick(born));
-        whenFree(() -> {});
+        wake();
+        for (Member peer : cluster.members()) {
+            if (peer != this && peer.isUp()) {
+                with(mine -> mine.connected(peer.id));
+                peer.with(theirs -> theirs.connected(id));
+            }
+        }
     }
 
     /** Simulates a power failure, now or in the middle of one of the next writes. */
@@ -266,7 +272,8 @@ final class Member {
     private void tick(int ofLife) {
         Life now = life;
         if (now != null && lives == ofLife) {
-            whenFree(now::tick);
+            now.advanceClock();
+            wake();
             // In the calm phase all clocks run at the same speed. Otherwise, without pre-vote, a
             // member with the fastest clock that lacks entries could prevent all others from
             // winning for a long time.
@@ -313,18 +320,17 @@ final class Member {
                         });
     }
 
-    /** Like the real loop, handles all waiting input, then runs the driver once. */
+    /** Runs rounds until no input is left, or the disk is busy. */
     private void round() {
         driving = true;
         try {
             do {
-                for (Runnable task = inbox.poll();
-                        task != null && life != null;
-                        task = inbox.poll()) {
-                    task.run();
-                }
                 Life now = life;
-                busyUntil = world.timeline().now() + (now == null ? 0 : now.drive());
+                if (now == null) {
+                    inbox.clear();
+                    return;
+                }
+                busyUntil = world.timeline().now() + now.round(inbox);
             } while (!inbox.isEmpty() && world.timeline().now() >= busyUntil);
         } catch (SimulatedDisk.CrashException e) {
             crashedInWrite();

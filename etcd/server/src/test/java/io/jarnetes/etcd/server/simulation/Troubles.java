@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.simulation;
 
+import io.jarnetes.etcd.raft.message.ConfChange;
 import io.jarnetes.etcd.raft.message.ConfChangeSingle;
 import io.jarnetes.etcd.raft.message.ConfChangeType;
 import io.jarnetes.etcd.raft.message.ConfChangeV2;
@@ -137,28 +138,23 @@ final class Troubles {
         } else if (!conf.learners().isEmpty() && random.nextBoolean()) {
             long learner = oneOf(conf.learners());
             boolean promote = random.nextInt(4) > 0;
-            ConfChangeType type = promote ? ConfChangeType.ADD_NODE : ConfChangeType.REMOVE_NODE;
-            leader.with(life -> {
-                // A removed member never comes back, so promoting it afterwards would leave a voter
-                // that is always down. Only the leader knows of a removal earlier in the log.
-                if (life.isLeader() && life.node().confState().learners().contains(learner)) {
-                    life.change(type, learner);
-                }
-            });
+            ConfChange change =
+                    promote ? ConfChanges.promote(learner) : ConfChanges.remove(learner);
+            leader.with(life -> life.change(change));
+        } else if (random.nextInt(8) == 0) {
+            // Most of these are refused, and must be refused again in the replay after a restart.
+            ConfChange change = ConfChanges.promote(cluster.anyone().id());
+            leader.with(life -> life.change(change));
         } else if (large && random.nextBoolean()) {
             long victim = oneOf(conf.voters());
-            leader.with(life -> life.change(ConfChangeType.REMOVE_NODE, victim));
+            leader.with(life -> life.change(ConfChanges.remove(victim)));
         } else if (room && large && random.nextInt(3) > 0) {
             // Replace a member instead of removing one: with two voters, the remaining one couldn't
             // win an election if it didn't learn of the other's removal.
             replace(leader, oneOf(conf.voters()));
         } else if (room) {
-            long id = cluster.join();
-            ConfChangeType type =
-                    random.nextBoolean()
-                            ? ConfChangeType.ADD_LEARNER_NODE
-                            : ConfChangeType.ADD_NODE;
-            leader.with(life -> life.change(type, id));
+            ConfChange change = ConfChanges.add(cluster.join(), random.nextBoolean());
+            leader.with(life -> life.change(change));
         }
     }
 

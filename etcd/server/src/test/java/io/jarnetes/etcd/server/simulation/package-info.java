@@ -1,8 +1,9 @@
 /**
- * Whole clusters from one seed: the real core, driver, WAL, snapshot files, backend and store, on
- * simulated disks, network and clocks. {@link io.jarnetes.etcd.server.simulation.Simulation} runs
- * one; {@link io.jarnetes.etcd.server.simulation.checks.Invariants} watches every step, and the
- * whole history is checked at the end. {@code hack/simulate} runs many.
+ * Whole clusters from one seed: the real core, the whole package {@code driver}, the applier, WAL,
+ * snapshot files, backend and stores, on simulated disks, network and clocks. {@link
+ * io.jarnetes.etcd.server.simulation.Simulation} runs one; {@link
+ * io.jarnetes.etcd.server.simulation.checks.Invariants} watches every step, and the whole history
+ * is checked at the end. {@code hack/simulate} runs many.
  *
  * <p>Deterministic: one thread, one queue of events, one generator; the same seed gives exactly the
  * same run, which {@link io.jarnetes.etcd.server.simulation.checks.Trace} proves. Runs share
@@ -10,10 +11,10 @@
  *
  * <p>These parts are simulated instead of using the shipped code: the threads and the communication
  * between them ({@link io.jarnetes.etcd.server.simulation.Member}, {@link
- * io.jarnetes.etcd.server.simulation.Life}), the transport, and the database's file, whose torn
- * commits are tested in etcd/storage. Faults are planted from here, by {@link
- * io.jarnetes.etcd.server.simulation.PlantedFault}; one of them by patching a class when it is
- * loaded. The events of all runs are counted, see {@link
+ * io.jarnetes.etcd.server.simulation.Life}), the start, the transport, and the database's file,
+ * whose torn commits are tested in etcd/storage. Clients use no leases, alarms or authentication.
+ * Faults are planted from here, by {@link io.jarnetes.etcd.server.simulation.PlantedFault}; one of
+ * them by patching a class when it is loaded. The events of all runs are counted, see {@link
  * io.jarnetes.etcd.server.simulation.checks.Happening}: the tests require that each of them
  * happens.
  */

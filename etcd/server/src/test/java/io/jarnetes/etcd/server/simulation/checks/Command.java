@@ -1,12 +1,22 @@
 package io.jarnetes.etcd.server.simulation.checks;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static com.google.protobuf.ByteString.copyFromUtf8;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.jarnetes.etcd.proto.etcdserverpb.CompactionRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.Compare;
+import io.jarnetes.etcd.proto.etcdserverpb.DeleteRangeRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.RequestHeader;
+import io.jarnetes.etcd.proto.etcdserverpb.RequestOp;
+import io.jarnetes.etcd.proto.etcdserverpb.TxnRequest;
 import io.jarnetes.etcd.raft.message.Entry;
 import io.jarnetes.etcd.raft.message.EntryType;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A command that clients propose: a line of words that begins with a unique number. */
+/** A command that clients propose, with a unique number above 0. */
 public sealed interface Command {
     int id();
 
@@ -22,18 +32,54 @@ public sealed interface Command {
     /** Compacts everything below a revision. */
     record Compact(int id, long revision) implements Command {}
 
+    /** The keys that it may change. */
+    default List<String> keys() {
+        return switch (this) {
+            case Put put -> List.of(put.key);
+            case Both both -> List.of(both.first, both.second);
+            case Delete delete -> List.of(delete.key);
+            case Cas cas -> List.of(cas.key);
+            case Compact compact -> List.of();
+        };
+    }
+
+    /** The data of the entry that a real member would propose. */
     default byte[] encode() {
-        String line =
-                switch (this) {
-                    case Put(int id, String key, String value) -> id + " put " + key + " " + value;
-                    case Both(int id, String first, String second, String value) ->
-                            id + " both " + first + " " + second + " " + value;
-                    case Delete(int id, String key) -> id + " delete " + key;
-                    case Cas(int id, String key, String expected, String value) ->
-                            id + " cas " + key + " " + expected + " " + value;
-                    case Compact(int id, long revision) -> id + " compact " + revision;
-                };
-        return line.getBytes(UTF_8);
+        var request =
+                InternalRaftRequest.newBuilder().setHeader(RequestHeader.newBuilder().setID(id()));
+        switch (this) {
+            case Put put -> request.setPut(put(put.key, put.value).getRequestPut());
+            case Both both ->
+                    request.setTxn(
+                            TxnRequest.newBuilder()
+                                    .addSuccess(put(both.first, both.value))
+                                    .addSuccess(put(both.second, both.value)));
+            case Delete delete ->
+                    request.setDeleteRange(
+                            DeleteRangeRequest.newBuilder().setKey(copyFromUtf8(delete.key)));
+            case Cas cas ->
+                    request.setTxn(
+                            TxnRequest.newBuilder()
+                                    .addCompare(hasValue(cas.key, cas.expected))
+                                    .addSuccess(put(cas.key, cas.value)));
+            case Compact compact ->
+                    request.setCompaction(
+                            CompactionRequest.newBuilder().setRevision(compact.revision));
+        }
+        return request.build().toByteArray();
+    }
+
+    private static RequestOp put(String key, String value) {
+        var put = PutRequest.newBuilder().setKey(copyFromUtf8(key)).setValue(copyFromUtf8(value));
+        return RequestOp.newBuilder().setRequestPut(put).build();
+    }
+
+    private static Compare hasValue(String key, String value) {
+        return Compare.newBuilder()
+                .setKey(copyFromUtf8(key))
+                .setTarget(Compare.CompareTarget.VALUE)
+                .setValue(copyFromUtf8(value))
+                .build();
     }
 
     /** The command in an entry; null for the first entry of a leader and for conf changes. */
@@ -41,15 +87,31 @@ public sealed interface Command {
         if (entry.type() != EntryType.NORMAL || entry.data().length == 0) {
             return null;
         }
-        String[] words = new String(entry.data(), UTF_8).split(" ", -1);
-        int id = Integer.parseInt(words[0]);
-        return switch (words[1]) {
-            case "put" -> new Put(id, words[2], words[3]);
-            case "both" -> new Both(id, words[2], words[3], words[4]);
-            case "delete" -> new Delete(id, words[2]);
-            case "cas" -> new Cas(id, words[2], words[3], words[4]);
-            case "compact" -> new Compact(id, Long.parseLong(words[2]));
-            default -> throw new IllegalStateException("no such command: " + words[1]);
-        };
+        try {
+            return of(InternalRaftRequest.parseFrom(entry.data()));
+        } catch (InvalidProtocolBufferException e) {
+            throw new AssertionError("no client has proposed " + entry, e);
+        }
+    }
+
+    private static Command of(InternalRaftRequest request) {
+        int id = (int) request.getHeader().getID();
+        if (request.hasCompaction()) {
+            return new Compact(id, request.getCompaction().getRevision());
+        }
+        if (request.hasDeleteRange()) {
+            return new Delete(id, request.getDeleteRange().getKey().toStringUtf8());
+        }
+        TxnRequest txn = request.getTxn();
+        PutRequest put = request.hasPut() ? request.getPut() : txn.getSuccess(0).getRequestPut();
+        String key = put.getKey().toStringUtf8();
+        String value = put.getValue().toStringUtf8();
+        if (request.hasPut()) {
+            return new Put(id, key, value);
+        }
+        return txn.getCompareCount() > 0
+                ? new Cas(id, key, txn.getCompare(0).getValue().toStringUtf8(), value)
+                : new Both(
+                        id, key, txn.getSuccess(1).getRequestPut().getKey().toStringUtf8(), value);
     }
 }

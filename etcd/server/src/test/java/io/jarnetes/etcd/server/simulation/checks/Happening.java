@@ -46,6 +46,8 @@ public enum Happening {
     LEARNER_PROMOTED,
     MEMBER_REMOVED,
     LEADER_REMOVED,
+    /** The applier refused a committed membership change. */
+    CHANGE_REFUSED,
     /** A member was replaced in one step, by joint consensus. */
     JOINT_CHANGE,
     LEADER_TRANSFERRED,

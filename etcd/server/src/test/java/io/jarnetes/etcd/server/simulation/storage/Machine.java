@@ -2,17 +2,25 @@ package io.jarnetes.etcd.server.simulation.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.jarnetes.etcd.raft.message.Entry;
+import io.jarnetes.etcd.proto.etcdserverpb.DeleteRangeResponse;
+import io.jarnetes.etcd.proto.etcdserverpb.PutResponse;
+import io.jarnetes.etcd.proto.etcdserverpb.TxnResponse;
+import io.jarnetes.etcd.server.apply.ApplyResult;
+import io.jarnetes.etcd.server.apply.Stores;
 import io.jarnetes.etcd.server.simulation.checks.Command;
 import io.jarnetes.etcd.server.simulation.checks.Model;
 import io.jarnetes.etcd.server.simulation.checks.Outcome;
+import io.jarnetes.etcd.storage.alarm.AlarmStore;
+import io.jarnetes.etcd.storage.auth.AuthStore;
+import io.jarnetes.etcd.storage.auth.TokenProvider;
+import io.jarnetes.etcd.storage.auth.TokenProviders;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.backend.BackendOptions;
 import io.jarnetes.etcd.storage.backend.MemoryFile;
 import io.jarnetes.etcd.storage.lease.Lessor;
+import io.jarnetes.etcd.storage.membership.RaftCluster;
 import io.jarnetes.etcd.storage.mvcc.Mvcc;
 import io.jarnetes.etcd.storage.mvcc.RangeOptions;
-import io.jarnetes.etcd.storage.mvcc.WriteTxn;
 import io.jarnetes.etcd.storage.mvcc.kv.KeyRange;
 import io.jarnetes.etcd.storage.mvcc.kv.KeyValue;
 import java.util.HashMap;
@@ -21,29 +29,53 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A member's state machine: the real store on the real backend. */
+/** A member's state machine: the real stores on the real backend, and a hash of their keys. */
 public final class Machine {
     private static final int COMMIT_BATCH = 10_000;
+    private static final int MAX_LEARNERS = 2;
 
-    private final MemoryFile file;
-    private final Backend backend;
+    private final BackendOptions options;
+    private final Stores stores;
     private final Mvcc mvcc;
 
     /** The part of each key in the hash of the state. */
     private final Map<String, Long> parts = new HashMap<>();
 
     private long content;
-    private long index;
+    private MemoryFile file;
 
     /**
      * @param synced the last entry that the member's log has on disk
      */
-    public Machine(MemoryFile file, LongSupplier synced) {
+    public Machine(long member, MemoryFile file, LongSupplier synced) {
         this.file = file;
-        backend = Backend.over(file, new BackendOptions(0, COMMIT_BATCH, () -> 0, synced));
+        options = new BackendOptions(0, COMMIT_BATCH, () -> 0, synced);
+        Backend backend = Backend.over(file, options);
         Lessor lessor = Lessor.open(backend, 1, () -> 0);
         mvcc = Mvcc.open(backend, lessor);
-        index = backend.consistentIndex();
+        TokenProvider none = TokenProviders.parse("", 0, () -> 0, () -> 0, () -> 0);
+        stores =
+                new Stores(
+                        backend,
+                        mvcc,
+                        lessor,
+                        AuthStore.open(backend, none, 0),
+                        AlarmStore.open(backend),
+                        RaftCluster.open(backend, 1, member, MAX_LEARNERS),
+                        null);
+        noteAll();
+    }
+
+    /** Continues with the database of a leader's snapshot. */
+    public void restore(MemoryFile received) {
+        file = received;
+        stores.restore(Backend.over(received, options));
+        noteAll();
+    }
+
+    private void noteAll() {
+        parts.clear();
+        content = 0;
         for (KeyValue kv : mvcc.range(KeyRange.all(), RangeOptions.LATEST).kvs()) {
             note(new String(kv.key(), UTF_8), kv);
         }
@@ -53,54 +85,28 @@ public final class Machine {
         return mvcc;
     }
 
+    public Stores stores() {
+        return stores;
+    }
+
     public long index() {
-        return index;
+        return stores.backend().consistentIndex();
     }
 
-    /** Applies the next entry. */
-    public Outcome apply(Entry entry, @Nullable Command command) {
-        if (entry.index() != index + 1) {
-            throw new AssertionError("applies " + entry + " after " + index);
+    /** Updates the hash after a command, and returns the outcome that its client is told. */
+    public Outcome applied(Command command, ApplyResult result) {
+        command.keys().forEach(this::note);
+        if (command instanceof Command.Compact) {
+            // The hash shows whether it was refused.
+            return new Outcome(mvcc.revision(), false);
         }
-        boolean changed = command != null && apply(command);
-        index = entry.index();
-        backend.applied(index, entry.term());
-        return new Outcome(mvcc.revision(), changed);
-    }
-
-    private boolean apply(Command command) {
-        long before = mvcc.revision();
-        switch (command) {
-            case Command.Put put -> put(put.value(), put.key());
-            case Command.Both both -> put(both.value(), both.first(), both.second());
-            case Command.Delete delete -> {
-                mvcc.deleteRange(KeyRange.of(delete.key().getBytes(UTF_8)));
-                note(delete.key());
-            }
-            case Command.Cas cas -> {
-                if (cas.expected().equals(value(cas.key()))) {
-                    put(cas.value(), cas.key());
-                }
-            }
-            case Command.Compact compact -> {
-                boolean may = compact.revision() > mvcc.compactRevision();
-                if (may && compact.revision() <= mvcc.revision()) {
-                    mvcc.compact(compact.revision());
-                }
-            }
-        }
-        return mvcc.revision() > before;
-    }
-
-    private void put(String value, String... keys) {
-        try (WriteTxn txn = mvcc.write()) {
-            for (String key : keys) {
-                txn.put(key.getBytes(UTF_8), value.getBytes(UTF_8), 0);
-            }
-        }
-        for (String key : keys) {
-            note(key);
-        }
+        return switch (result.response()) {
+            case PutResponse put -> new Outcome(put.getHeader().getRevision(), true);
+            case TxnResponse txn -> new Outcome(txn.getHeader().getRevision(), txn.getSucceeded());
+            case DeleteRangeResponse delete ->
+                    new Outcome(delete.getHeader().getRevision(), delete.getDeleted() > 0);
+            case null, default -> throw new AssertionError(command + " gives " + result);
+        };
     }
 
     private @Nullable KeyValue pair(String key) {
@@ -137,7 +143,7 @@ public final class Machine {
 
     /** Commits if possible; returns false if changes are left. */
     public boolean commit() {
-        return backend.commit();
+        return stores.backend().commit();
     }
 
     /** A copy of the committed database, for sending it. */
@@ -152,7 +158,7 @@ public final class Machine {
         }
         mvcc.syncVictims();
         if (mvcc.compactStep()) {
-            backend.requestCommit();
+            stores.backend().requestCommit();
         }
     }
 }

@@ -1,9 +1,8 @@
-package io.jarnetes.etcd.server.member;
+package io.jarnetes.etcd.server.driver;
 
 import io.jarnetes.etcd.raft.RawNode;
 import io.jarnetes.etcd.raft.StateType;
 import io.jarnetes.etcd.raft.message.ConfState;
-import io.jarnetes.etcd.server.driver.CampaignTurns;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -13,7 +12,7 @@ import java.util.Set;
  * so that they don't split the votes. With pre-vote this doesn't disturb members that have a
  * leader. Used on the raft thread.
  */
-final class Campaign {
+public final class Campaign {
     private final long self;
     private final RawNode node;
     private final Set<Long> heard = new HashSet<>();
@@ -21,26 +20,26 @@ final class Campaign {
     private long ticks;
     private long quorumSince = -1;
 
-    Campaign(long self, RawNode node) {
+    public Campaign(long self, RawNode node) {
         this.self = self;
         this.node = node;
     }
 
-    void leaderSeen() {
+    public void leaderSeen() {
         over = true;
     }
 
     /** A peer can be reached. */
-    void heard(long peer) {
+    public void heard(long peer) {
         heard.add(peer);
         tryNow();
     }
 
-    void configured() {
+    public void configured() {
         tryNow();
     }
 
-    void tick() {
+    public void tick() {
         ticks++;
         tryNow();
     }

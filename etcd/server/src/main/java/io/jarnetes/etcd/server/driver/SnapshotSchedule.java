@@ -1,17 +1,13 @@
-package io.jarnetes.etcd.server.member;
+package io.jarnetes.etcd.server.driver;
 
 import io.jarnetes.base.log.Log;
-import io.jarnetes.etcd.server.config.EtcdConfig;
 
 /**
  * Decides when to take a snapshot, which allows old files of the log to be deleted, and when to
  * drop old entries from memory, which happens much more often. Both depend on the number of applied
  * entries, snapshots also on their size. Used on the apply thread.
  */
-final class Snapshots {
-    /** After how many entries the log in memory is shortened; the same as upstream since 3.6. */
-    private static final int MEMORY_COUNT = 100;
-
+public final class SnapshotSchedule {
     /**
      * A start reads all entries since the last snapshot into memory, so their total size is
      * limited, too. Upstream only counts entries, but 10,000 entries with large objects can be a
@@ -19,14 +15,21 @@ final class Snapshots {
      */
     private static final long MAX_BYTES = 32L << 20;
 
-    private final EtcdConfig.Storage config;
+    private final long snapshotCount;
+    private final long memoryCount;
     private final Log log;
     private long last;
     private long forgotten;
     private long bytes;
 
-    Snapshots(EtcdConfig.Storage config, long last, Log log) {
-        this.config = config;
+    /**
+     * @param snapshotCount after how many entries a snapshot is taken
+     * @param memoryCount after how many entries the log in memory is shortened
+     * @param last the index of the newest snapshot
+     */
+    public SnapshotSchedule(long snapshotCount, long memoryCount, long last, Log log) {
+        this.snapshotCount = snapshotCount;
+        this.memoryCount = memoryCount;
         this.last = last;
         this.forgotten = last;
         this.log = log;
@@ -34,7 +37,7 @@ final class Snapshots {
 
     /** Whether there are enough new entries to shorten the log in memory. */
     boolean forgets(long applied) {
-        return applied > forgotten + MEMORY_COUNT;
+        return applied > forgotten + memoryCount;
     }
 
     /** Notes that the log in memory was shortened at this index. */
@@ -48,7 +51,7 @@ final class Snapshots {
     }
 
     boolean due(long applied) {
-        boolean due = applied - last > config.snapshotCount() || bytes > MAX_BYTES;
+        boolean due = applied - last > snapshotCount || bytes > MAX_BYTES;
         if (due) {
             log.info(
                     "triggering snapshot",
@@ -57,7 +60,7 @@ final class Snapshots {
                     "local-member-snapshot-index",
                     last,
                     "local-member-snapshot-count",
-                    config.snapshotCount());
+                    snapshotCount);
         }
         return due;
     }
