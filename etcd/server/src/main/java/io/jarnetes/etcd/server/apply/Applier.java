@@ -157,7 +157,7 @@ public final class Applier {
         ConfChange change = ConfChange.unmarshal(entry.data());
         membership.changeV2(change);
         MembershipException refusal = fresh ? membership.refusal(change) : null;
-        if (refusal != null || (!fresh && !membership.wasMade(change))) {
+        if (refusal != null || (!fresh && !membership.wasMade(change, confState))) {
             events.applyConfChange(new ConfChange(change.id(), change.type(), 0, new byte[0]));
             if (refusal != null) {
                 events.done(change.id(), ApplyResult.refused(refusal));

@@ -6,6 +6,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.Request;
 import io.jarnetes.etcd.proto.membershippb.ClusterMemberAttrSetRequest;
 import io.jarnetes.etcd.raft.message.ConfChange;
 import io.jarnetes.etcd.raft.message.ConfChangeType;
+import io.jarnetes.etcd.raft.message.ConfState;
 import io.jarnetes.etcd.storage.membership.DowngradeInfo;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.membership.MemberJson;
@@ -69,14 +70,19 @@ final class MembershipApplier {
 
     /**
      * For a replayed change that the database already includes: whether it was made or refused at
-     * that time. An added id is a member now, or was removed later. For other kinds this doesn't
-     * matter, because refused ones don't affect raft's configuration.
+     * that time. A promoted id was a learner then. An added id is a member now, or was removed
+     * later. For other kinds this doesn't matter, because refused ones don't affect raft's
+     * configuration.
+     *
+     * @param before raft's configuration before the change
      */
-    boolean wasMade(ConfChange change) {
+    boolean wasMade(ConfChange change, ConfState before) {
+        long id = change.nodeId();
         return switch (change.type()) {
             case ADD_NODE, ADD_LEARNER_NODE ->
-                    cluster().member(change.nodeId()) != null
-                            || cluster().isIdRemoved(change.nodeId());
+                    MemberJson.isPromote(change.context())
+                            ? before.learners().contains(id)
+                            : cluster().member(id) != null || cluster().isIdRemoved(id);
             case REMOVE_NODE, UPDATE_NODE -> true;
         };
     }
