@@ -30,6 +30,13 @@ public final class RequestKinds {
         if (request.hasTxn()) {
             return "Txn";
         }
+        if (request.hasDeleteRange()) {
+            return "DeleteRange";
+        }
+        if (request.hasCompaction()) {
+            return "Compaction";
+        }
+        // This uses reflection, so it is only for the rarer kinds.
         for (FieldDescriptor field : request.getAllFields().keySet()) {
             String name = field.getName();
             if (!name.equals("header") && !name.equals("ID")) {
