@@ -28,7 +28,7 @@ public final class DefinitionsBench {
 
     public DefinitionsBench(Run run) {
         this.run = run;
-        count = run.size(1_000, 1_000, GROUP_SIZE);
+        count = run.options().number("--definitions", run.size(1_000, 1_000, GROUP_SIZE));
     }
 
     /** Creates both sides' data directories, which later runs copy. */

@@ -32,7 +32,7 @@ public final class Options {
             String word = words.next();
             switch (word) {
                 case "--check", "--short", "--smoke", "--prepare" -> switches.add(word);
-                case "--runs", "--objects", "--pods", "--large" ->
+                case "--runs", "--objects", "--pods", "--large", "--definitions" ->
                         numbers.put(word, parseNumber(word, value(word, words)));
                 case "--peer" -> peer = executable(value(word, words));
                 default -> names.add(word);
