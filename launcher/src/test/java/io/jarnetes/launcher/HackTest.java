@@ -2,6 +2,7 @@ package io.jarnetes.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.Bundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,9 @@ class HackTest {
     @Test
     void theLaunchersReplaceUpstreamsPrograms() throws IOException {
         Path bin = dir.resolve("bin");
-        tools.ok(HACK + "/install " + bin);
+        // The bundle's jar has its caches, so that they needn't be trained a second time.
+        String trained = Bundle.find().map(bundle -> "JARNETES_JAR=" + bundle.jar()).orElse("");
+        tools.ok(trained + " " + HACK + "/install " + bin);
         try (var files = Files.list(bin)) {
             assertThat(files.map(file -> String.valueOf(file.getFileName())))
                     .contains(

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher;
 
+import io.jarnetes.base.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 /** Runs the jar as a separate process. */
 public final class Jar implements AutoCloseable {
 
+    private static final String MAIN = "io.jarnetes.Main";
     private static final long LIMIT_NANOS = 240_000_000_000L;
     private static final long LOOK_NANOS = 20_000_000;
 
@@ -37,13 +39,11 @@ public final class Jar implements AutoCloseable {
             throws IOException {
         Path output = Files.createTempFile(dir, "jar", ".out");
         List<String> command = new ArrayList<>(prefix);
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.add("--enable-native-access=ALL-UNNAMED");
-        command.add("-XX:TieredStopAtLevel=1");
-        command.addAll(flags);
-        command.add("-cp");
-        command.add(System.getProperty("java.class.path"));
-        command.add("io.jarnetes.Main");
+        // Flags may pretend another system, on which the bundle's cache wasn't trained.
+        command.addAll(
+                flags.isEmpty()
+                        ? JavaCommand.of(flags, MAIN)
+                        : JavaCommand.fromClassPath(flags, MAIN));
         command.addAll(words);
         Process process =
                 new ProcessBuilder(command)

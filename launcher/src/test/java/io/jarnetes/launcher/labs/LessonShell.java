@@ -2,6 +2,7 @@ package io.jarnetes.launcher.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.Bundle;
 import io.jarnetes.base.TestPorts;
 import io.jarnetes.launcher.Tools;
 import java.io.IOException;
@@ -55,10 +56,17 @@ final class LessonShell {
                 folder, PORTS.stream().collect(Collectors.toMap(port -> port, port -> port)));
     }
 
-    /** Installs the programs that the pages use, as {@code hack/install} does for a reader. */
+    /**
+     * Installs the programs that the pages use: those of the package, if they are trained already.
+     */
     static void install(Path programs) {
         Path hack = Lesson.ENGLISH.resolve("../../hack").normalize();
-        Tools.of(Map.of()).patient().ok(hack + "/install " + programs);
+        String link = "mkdir -p %1$s && ln -sf %2$s/bin/* %1$s";
+        String command =
+                Bundle.find()
+                        .map(bundle -> link.formatted(programs, bundle.folder()))
+                        .orElse(hack + "/install " + programs);
+        Tools.of(Map.of()).patient().ok(command);
     }
 
     String port(String onThePage) {

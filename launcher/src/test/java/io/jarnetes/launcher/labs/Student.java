@@ -40,9 +40,9 @@ final class Student implements AutoCloseable {
     private static final String PROGRAMS =
             """
             set -e
-            %1$s/hack/package %2$s/programs.tar.gz
+            [ -n "${JARNETES_RUNTIME:-}" ] || %1$s/hack/package %2$s/programs.tar.gz
             cd %2$s
-            tar -xzf programs.tar.gz -C programs --strip-components=1
+            cp -a %1$s/launcher/target/bundle/. programs
             cp %3$s jarnetes/docs/labs/member programs/bin/
             chmod -R a+rX programs
             """;

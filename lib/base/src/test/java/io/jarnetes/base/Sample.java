@@ -1,5 +1,10 @@
 package io.jarnetes.base;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -23,12 +28,34 @@ public final class Sample {
      * @return at most {@code size} of the cases, in their order
      */
     public static <T> Stream<T> of(String name, int size, Stream<T> cases) {
-        return of(seed(), name, size, cases.toList()).stream();
+        List<T> all = cases.toList();
+        List<T> chosen = of(seed(), name, size, all);
+        noteLeftOut(name, all.size() - chosen.size());
+        return chosen.stream();
     }
 
-    /** Whether all cases run. A test that has rounds instead of cases then runs more of them. */
-    public static boolean isWhole() {
-        return seed().equals(ALL);
+    /** How many rounds a test runs that has random rounds instead of cases. */
+    public static int rounds(String name, int sampled, int all) {
+        int rounds = seed().equals(ALL) ? all : sampled;
+        noteLeftOut(name, all - rounds);
+        return rounds;
+    }
+
+    /** {@code hack/test} adds up the lines of this file for its summary. */
+    private static void noteLeftOut(String name, int count) {
+        String file = System.getProperty("sample.leftOut");
+        if (file == null) {
+            return;
+        }
+        try {
+            Files.writeString(
+                    Path.of(file),
+                    count + " " + name + "\n",
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static String seed() {

@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.ctl.exchange;
 
+import io.jarnetes.base.JavaCommand;
 import io.jarnetes.etcd.server.program.Extras;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,16 +70,10 @@ public record ServerProgram(String version, boolean ours, boolean here, Extras e
         if (here) {
             return List.of("--cluster-compatibility=" + version);
         }
-        return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Xmx512m",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "io.jarnetes.etcd.ctl.exchange.EtcdProcess",
-                "--cluster-compatibility=" + version);
+        List<String> command =
+                JavaCommand.of(List.of("-Xmx512m"), EtcdProcess.class.getName(), "etcd");
+        command.add("--cluster-compatibility=" + version);
+        return command;
     }
 
     @Override

@@ -26,7 +26,7 @@ class StorageCrashTest {
     /**
      * How many writers are killed while writing; those killed during their start aren't counted.
      */
-    private static final int KILLS = Integer.getInteger("kills", Sample.isWhole() ? 320 : 120);
+    private static final int KILLS = Integer.getInteger("kills", Sample.rounds("kills", 120, 320));
 
     private static final int DIRECTORIES = 2;
     private static final long LONGEST_LIFE_NANOS = 120_000_000;

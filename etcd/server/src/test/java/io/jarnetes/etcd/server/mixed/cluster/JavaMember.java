@@ -1,6 +1,7 @@
 package io.jarnetes.etcd.server.mixed.cluster;
 
 import io.jarnetes.base.Invocation;
+import io.jarnetes.base.JavaCommand;
 import io.jarnetes.etcd.server.EtcdMain;
 import io.jarnetes.etcd.server.program.EtcdProgram;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -41,26 +41,12 @@ public final class JavaMember implements Running {
         return member;
     }
 
-    /** Starts the program as a process, with the class path of the tests. */
+    /** Starts the program as a process. */
     static Running startProcess(List<String> flags, Path log) throws IOException {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(
-                List.of(
-                        "--enable-native-access=ALL-UNNAMED",
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-Xshare:auto",
-                        "-Xmx256m"));
-        command.addAll(List.of("-cp", classPath(), EtcdMain.class.getName()));
+        List<String> command =
+                JavaCommand.of(List.of("-Xmx256m"), EtcdMain.class.getName(), "etcd");
         command.addAll(flags);
         return ProcessMember.start(command, log);
-    }
-
-    /** Surefire puts the class path into a jar's manifest, but also into a system property. */
-    private static String classPath() {
-        return System.getProperty(
-                "surefire.test.class.path", System.getProperty("java.class.path"));
     }
 
     private void run(EtcdProgram program, List<String> flags) {
