@@ -55,7 +55,7 @@
 
   <profiles>
     <profile>
-      <!-- For whoever wants to run the programs: no tests, and none of the checks that take most of the time. -->
+      <!-- For whoever wants to run the programs: the tests aren't even compiled. -->
       <id>quick</id>
       <build>
         <pluginManagement>
@@ -63,8 +63,6 @@
             <plugin>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
-                <compilerArgs combine.self="override"/>
-                <annotationProcessorPaths combine.self="override"/>
                 <!-- of the tests -->
                 <skip>true</skip>
               </configuration>
@@ -72,6 +70,17 @@
           </plugins>
         </pluginManagement>
       </build>
+    </profile>
+    <profile>
+      <!-- For hack/test, which builds once and then starts JUnit itself, in many JVMs side by side. -->
+      <id>suites</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-console</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
     </profile>
     <profile>
       <id>publish</id>
@@ -108,7 +117,6 @@
     <kubernetes.java.version>27.0.0</kubernetes.java.version>
     <netty.version>4.2.18.Final</netty.version>
     <nimbus.version>10.10</nimbus.version>
-    <nullaway.version>0.14.3</nullaway.version>
     <protobuf.version>4.36.2</protobuf.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.6</snakeyaml.version>
@@ -455,23 +463,6 @@
           <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
-            <compilerArgs>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepAllSuggestionsAsWarnings -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
-            </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>

@@ -99,10 +99,9 @@
               <compileSourceRoots>
                 <root>${project.basedir}/src/main/java8</root>
               </compileSourceRoots>
-              <compilerArgs combine.self="override">
+              <compilerArgs>
                 <arg>-Xlint:-options</arg>
               </compilerArgs>
-              <annotationProcessorPaths combine.self="override"/>
               <proc>none</proc>
               <incremental>false</incremental>
               <useIncrementalCompilation>false</useIncrementalCompilation>

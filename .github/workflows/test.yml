@@ -45,4 +45,4 @@ jobs:
         if: failure()
         with:
           name: test-reports
-          path: '**/target/surefire-reports'
+          path: target/tests

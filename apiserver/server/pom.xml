@@ -73,12 +73,12 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <compilerArgs combine.children="append">
+          <compilerArgs>
             <!-- One class makes all parts, instead of one class for each: a start loads fewer. -->
             <arg>-Adagger.fastInit=enabled</arg>
             <arg>-Adagger.nullableTypeAnnotations=enabled</arg>
           </compilerArgs>
-          <annotationProcessorPaths combine.children="append">
+          <annotationProcessorPaths>
             <path>
               <groupId>com.google.dagger</groupId>
               <artifactId>dagger-compiler</artifactId>

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The result of {@code hack/package} runs without an installed Java, from any folder, and from Java
  * tests.
  */
-@Tag("containers")
+@Tag("packages")
 class PackageTest {
 
     private static final Path HACK = Path.of("..", "hack").toAbsolutePath().normalize();

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * reader would type them. Their output must match the page. {@code -Drewrite=true} writes it into
  * the pages of all languages; {@code -Dlesson=02} selects one page.
  */
-@Tag("e2e")
+@Tag("lessons")
 class LessonPlayTest {
 
     private static final boolean REWRITE = Boolean.getBoolean("rewrite");

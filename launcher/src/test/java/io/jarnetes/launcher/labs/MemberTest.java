@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the lessons' script {@code member} does without Docker when a student slips. */
-@Tag("e2e")
+@Tag("lessons")
 class MemberTest {
 
     @TempDir static Path programs;
