@@ -22,10 +22,6 @@ public record SimulatedNodesConfig(
         nodes = List.copyOf(nodes);
     }
 
-    public SimulatedNodesConfig(List<SimulatedNode> nodes) {
-        this(nodes, KUBELET_VERSION, null);
-    }
-
     /**
      * One node.
      *

@@ -62,7 +62,6 @@ public final class ApiClient implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     private final Transport http;
-    private final String server;
     private final @Nullable Supplier<String> token;
     private final String userAgent;
     private final Duration timeout;
@@ -71,13 +70,11 @@ public final class ApiClient implements AutoCloseable {
 
     private ApiClient(
             Transport http,
-            String server,
             @Nullable Supplier<String> token,
             String userAgent,
             Duration timeout,
             boolean owner) {
         this.http = http;
-        this.server = server;
         this.token = token;
         this.userAgent = userAgent;
         this.timeout = timeout;
@@ -105,7 +102,6 @@ public final class ApiClient implements AutoCloseable {
         }
         return new ApiClient(
                 new Transport(config.server(), CONNECT_TIMEOUT, tls, loop),
-                config.server(),
                 token,
                 userAgent,
                 REQUEST_TIMEOUT,
@@ -118,26 +114,22 @@ public final class ApiClient implements AutoCloseable {
      * does nothing.
      */
     public ApiClient withToken(Supplier<String> bearer, String agent) {
-        return new ApiClient(http, server, bearer, agent, timeout, false);
+        return new ApiClient(http, bearer, agent, timeout, false);
     }
 
     /** The same client with another time limit for requests other than watches. */
     public ApiClient withTimeout(Duration limit) {
-        return new ApiClient(http, server, token, userAgent, limit, false);
+        return new ApiClient(http, token, userAgent, limit, false);
     }
 
     /** The same client, whose requests don't wait behind this one's. */
     public ApiClient withOwnLimit() {
-        return new ApiClient(http, server, token, userAgent, timeout, false);
+        return new ApiClient(http, token, userAgent, timeout, false);
     }
 
     /** The same user with another name in managed fields. */
     public ApiClient withUserAgent(String agent) {
-        return new ApiClient(http, server, token, agent, timeout, false);
-    }
-
-    public String server() {
-        return server;
+        return new ApiClient(http, token, agent, timeout, false);
     }
 
     /**

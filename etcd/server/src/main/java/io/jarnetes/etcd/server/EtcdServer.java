@@ -321,10 +321,6 @@ public final class EtcdServer implements AutoCloseable {
         return transport.activePeers();
     }
 
-    public EtcdConfig config() {
-        return config;
-    }
-
     /**
      * Transfers leadership, gives open calls a moment to finish, commits and closes everything. May
      * be called twice.

@@ -107,10 +107,6 @@ public final class Metrics {
         public void observeSince(long startNanos) {
             observe((System.nanoTime() - startNanos) / 1e9);
         }
-
-        public long count() {
-            return Arrays.stream(counts).mapToLong(LongAdder::sum).sum();
-        }
     }
 
     /** All series of one name, told apart by the values of its labels. */

@@ -71,11 +71,6 @@ public final class ServingEndpoint implements AutoCloseable {
         return server.port();
     }
 
-    /** The registry to which the program adds its own metrics. */
-    public Metrics metrics() {
-        return metrics;
-    }
-
     private void handle(WebRequest request, ResponseWriter response) {
         String path = request.path();
         if (ALWAYS_ALLOWED.contains(path)) {

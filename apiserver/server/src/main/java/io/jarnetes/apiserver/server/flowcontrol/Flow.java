@@ -33,10 +33,6 @@ public final class Flow {
         return false;
     }
 
-    String name() {
-        return name;
-    }
-
     Level level() {
         return level;
     }

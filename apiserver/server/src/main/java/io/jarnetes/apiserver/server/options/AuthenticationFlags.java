@@ -118,13 +118,6 @@ final class AuthenticationFlags {
         }
     }
 
-    /**
-     * Whether {@code --anonymous-auth} was given; then the configuration file may not set it, too.
-     */
-    boolean anonymousGiven() {
-        return anonymousAuth.changed();
-    }
-
     boolean anonymous() {
         return anonymousAuth.get();
     }

@@ -50,11 +50,6 @@ public final class Tx implements AutoCloseable {
         return root.createBucketIfNotExists(name);
     }
 
-    /** Deletes a top-level bucket and all in it; {@code false} when there was none. */
-    public boolean deleteBucket(byte[] name) {
-        return root.deleteBucket(name);
-    }
-
     /** The names of the top-level buckets, in order. */
     public Cursor cursor() {
         return root.cursor();

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 /** A file whose contents break its format: truncated, damaged or of another kind. */
 public final class CorruptFileException extends DiskException {
     private static final long serialVersionUID = 1L;
-    private final long offset;
 
     /**
      * @param offset the byte in the file at which the damage was seen
@@ -14,11 +13,5 @@ public final class CorruptFileException extends DiskException {
      */
     public CorruptFileException(Path path, long offset, String found, String advice) {
         super(path, "corrupt at offset " + offset + ": " + found + "; " + advice);
-        this.offset = offset;
-    }
-
-    /** The byte in the file at which the damage was seen. */
-    public long offset() {
-        return offset;
     }
 }

@@ -8,22 +8,14 @@ import java.nio.file.Path;
  */
 public class DiskException extends RuntimeException {
     private static final long serialVersionUID = 1L;
-    private final transient Path path;
 
     /** An operation that the system refused. */
     public DiskException(Path path, String message, Throwable cause) {
         super(path + ": " + message, cause);
-        this.path = path;
     }
 
     /** An operation that the file's state doesn't allow. */
     public DiskException(Path path, String message) {
         super(path + ": " + message);
-        this.path = path;
-    }
-
-    /** The file or directory. */
-    public Path path() {
-        return path;
     }
 }

@@ -201,7 +201,7 @@ public final class Mvcc implements RangeDeleter {
     public void compact(long revision) {
         Contents now = contents;
         if (revision <= now.compactRevision) {
-            throw new MvccException(MvccException.Code.COMPACTED, now.compactRevision);
+            throw new MvccException(MvccException.Code.COMPACTED);
         }
         if (revision > now.revision) {
             throw new MvccException(MvccException.Code.FUTURE_REVISION);

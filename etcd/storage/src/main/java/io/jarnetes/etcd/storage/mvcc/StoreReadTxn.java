@@ -54,7 +54,7 @@ final class StoreReadTxn implements ReadTxn, History {
         }
         long at = options.revision() <= 0 ? current : options.revision();
         if (at < compacted) {
-            throw new MvccException(MvccException.Code.COMPACTED, compacted);
+            throw new MvccException(MvccException.Code.COMPACTED);
         }
         if (options.countOnly()) {
             return new StoredRange(List.of(), current, index.count(range, at));
@@ -147,7 +147,7 @@ final class StoreReadTxn implements ReadTxn, History {
     /** The hash up to {@code at}; see {@link Mvcc#hashByRev}. */
     KeyValueHash hash(long at) {
         if (at > 0 && at < compactRevision) {
-            throw new MvccException(MvccException.Code.COMPACTED, compactRevision);
+            throw new MvccException(MvccException.Code.COMPACTED);
         }
         if (at > revision) {
             throw new MvccException(MvccException.Code.FUTURE_REVISION);

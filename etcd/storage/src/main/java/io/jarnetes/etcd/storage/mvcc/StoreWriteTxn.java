@@ -103,11 +103,6 @@ final class StoreWriteTxn implements WriteTxn {
     }
 
     @Override
-    public int changes() {
-        return changes.size();
-    }
-
-    @Override
     public long revision() {
         return changes.isEmpty() ? beginRevision : beginRevision + 1;
     }

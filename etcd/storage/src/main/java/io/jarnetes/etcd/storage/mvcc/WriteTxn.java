@@ -19,7 +19,4 @@ public interface WriteTxn extends ReadTxn {
 
     /** Deletes the keys of a range, in key order. */
     DeleteResult deleteRange(KeyRange range);
-
-    /** The number of changes made so far. */
-    int changes();
 }

@@ -2,7 +2,6 @@ package io.jarnetes.kubemodel.objects.workloads;
 
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
-import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /** An old template of a StatefulSet or DaemonSet. */
@@ -10,10 +9,6 @@ public final class ControllerRevision extends KubeObject {
 
     public ControllerRevision(KubeObject object) {
         super(object);
-    }
-
-    public static List<ControllerRevision> all(List<? extends KubeObject> objects) {
-        return objects.stream().map(ControllerRevision::new).toList();
     }
 
     /** Its place in the history; newer revisions have higher numbers. */

@@ -18,10 +18,6 @@ public final class Job extends KubeObject {
         super(object);
     }
 
-    public static List<Job> all(List<? extends KubeObject> objects) {
-        return objects.stream().map(Job::new).toList();
-    }
-
     public LabelSelector selector() {
         return LabelSelector.of(at("spec", "selector"));
     }

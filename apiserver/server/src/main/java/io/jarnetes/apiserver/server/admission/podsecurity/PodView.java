@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.admission.podsecurity;
 
-import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -39,10 +38,6 @@ record PodView(JsonNode metadata, JsonNode spec) {
     static boolean is(JsonNode node, String field, boolean value) {
         JsonNode flag = node.path(field);
         return flag.isBoolean() && flag.booleanValue() == value;
-    }
-
-    String annotation(String key) {
-        return Trees.text(metadata, "annotations", key);
     }
 
     boolean windows() {

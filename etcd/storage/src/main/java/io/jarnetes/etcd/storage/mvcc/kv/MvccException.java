@@ -30,26 +30,15 @@ public final class MvccException extends RuntimeException {
     }
 
     private final Code code;
-    private final long compactRevision;
 
     public MvccException(Code code) {
-        this(code, 0);
-    }
-
-    public MvccException(Code code, long compactRevision) {
         super(code.text());
         this.code = code;
-        this.compactRevision = compactRevision;
     }
 
     /** Which error. */
     public Code code() {
         return code;
-    }
-
-    /** With {@code COMPACTED}, the compact revision at that moment; otherwise 0. */
-    public long compactRevision() {
-        return compactRevision;
     }
 
     /** No stack trace, because these are ordinary answers. */

@@ -65,10 +65,6 @@ public final class StoredKeyValue {
         return version;
     }
 
-    public long lease() {
-        return lease;
-    }
-
     /** A copy. */
     public KeyValue keyValue() {
         return with(copy(bytes, valueAt, valueLength));
