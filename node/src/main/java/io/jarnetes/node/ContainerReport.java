@@ -5,11 +5,8 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.parts.Container;
 import io.jarnetes.kubemodel.parts.ContainerStatus;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.jarnetes.text.Digests;
 import java.time.Instant;
-import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -30,9 +27,9 @@ final class ContainerReport {
                         "image",
                         image,
                         "imageID",
-                        repository(image) + "@sha256:" + hash(image),
+                        repository(image) + "@sha256:" + Digests.sha256Hex(image),
                         "containerID",
-                        "simulated://" + hash(pod.uid() + "/" + name + "/" + now),
+                        "simulated://" + Digests.sha256Hex(pod.uid() + "/" + name + "/" + now),
                         "restartCount",
                         0,
                         "lastState",
@@ -112,14 +109,5 @@ final class ContainerReport {
                 KubeObject.time(now),
                 "containerID",
                 before.containerId());
-    }
-
-    private static String hash(String text) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            return HexFormat.of().formatHex(digest.digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JVM lacks SHA-256", e);
-        }
     }
 }

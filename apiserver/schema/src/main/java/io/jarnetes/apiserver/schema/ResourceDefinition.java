@@ -2,8 +2,7 @@ package io.jarnetes.apiserver.schema;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.jarnetes.text.Digests;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -89,11 +88,7 @@ public record ResourceDefinition(
             return "";
         }
         String text = stored.group() + "/" + stored.version() + "/" + stored.kind();
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
-            return Base64.getEncoder().encodeToString(Arrays.copyOf(digest, 8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JVM lacks SHA-256", e);
-        }
+        byte[] digest = Digests.sha256().digest(text.getBytes(UTF_8));
+        return Base64.getEncoder().encodeToString(Arrays.copyOf(digest, 8));
     }
 }

@@ -2,8 +2,7 @@ package io.jarnetes.apiserver.server.authentication;
 
 import io.jarnetes.base.BargingLock;
 import io.jarnetes.base.tls.Subjects;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
+import io.jarnetes.text.Digests;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -71,12 +70,10 @@ public final class X509Authenticator implements Authenticator {
 
     private static String fingerprint(X509Certificate certificate) {
         try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded());
+            byte[] digest = Digests.sha256().digest(certificate.getEncoded());
             return HexFormat.of().formatHex(digest);
         } catch (CertificateEncodingException e) {
             throw new IllegalStateException("can't encode a client certificate", e);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM lacks SHA-256", e);
         }
     }
 }

@@ -1,10 +1,9 @@
 package io.jarnetes.apiserver.server.bootstrap;
 
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.Digests;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -34,12 +33,8 @@ final class Identity {
         ByteBuffer buffer = ByteBuffer.allocate(4 + hostBytes.length + component.length);
         buffer.putShort((short) hostBytes.length).put(hostBytes);
         buffer.putShort((short) component.length).put(component);
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(buffer.array());
-            return "apiserver-" + base32(hash, HASH_BYTES);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM lacks SHA-256", e);
-        }
+        byte[] hash = Digests.sha256().digest(buffer.array());
+        return "apiserver-" + base32(hash, HASH_BYTES);
     }
 
     private static String base32(byte[] bytes, int length) {

@@ -4,10 +4,10 @@ import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.disk.DiskFile;
 import io.jarnetes.etcd.storage.disk.OpenMode;
+import io.jarnetes.text.Digests;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
@@ -50,7 +50,7 @@ final class SnapshotCopy {
     }
 
     private byte[] copy(DiskFile source, long size) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Digests.sha256();
         disk.createDirectories(plan.snapDir());
         try (DiskFile target = disk.open(plan.database(), OpenMode.CREATE)) {
             ByteBuffer buffer = ByteBuffer.allocate(COPY_BYTES);
@@ -63,14 +63,6 @@ final class SnapshotCopy {
             target.sync();
         }
         return digest.digest();
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java has no SHA-256, which snapshots need", e);
-        }
     }
 
     /** Bytes as Go prints them. */

@@ -7,9 +7,9 @@ import io.jarnetes.etcd.proto.etcdserverpb.SnapshotResponse;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.tasks.MemberStatus;
 import io.jarnetes.etcd.storage.backend.Backend;
+import io.jarnetes.text.Digests;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +21,7 @@ final class SnapshotStreamer {
 
     private final EtcdMember member;
     private final ServerCallStreamObserver<SnapshotResponse> call;
-    private final MessageDigest digest = sha256();
+    private final MessageDigest digest = Digests.sha256();
     private final String version;
     private final Turns turns;
     private volatile Backend.@Nullable Snapshot snapshot;
@@ -34,14 +34,6 @@ final class SnapshotStreamer {
         this.call = call;
         this.version = MemberStatus.storageVersion(member);
         this.turns = new Turns(member, this::send, this::failed);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java has no SHA-256", e);
-        }
     }
 
     void start(Backend.Snapshot database) {

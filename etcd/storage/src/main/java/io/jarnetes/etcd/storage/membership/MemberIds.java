@@ -1,9 +1,8 @@
 package io.jarnetes.etcd.storage.membership;
 
+import io.jarnetes.text.Digests;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
@@ -37,10 +36,6 @@ public final class MemberIds {
     }
 
     private static long first8(byte[] input) {
-        try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-1").digest(input)).getLong();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java has no SHA-1, which member ids need", e);
-        }
+        return ByteBuffer.wrap(Digests.of("SHA-1").digest(input)).getLong();
     }
 }

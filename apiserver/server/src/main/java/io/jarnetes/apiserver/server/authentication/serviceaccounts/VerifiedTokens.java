@@ -1,11 +1,8 @@
 package io.jarnetes.apiserver.server.authentication.serviceaccounts;
 
 import io.jarnetes.base.BargingLock;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.jarnetes.text.Digests;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -44,7 +41,7 @@ final class VerifiedTokens {
      * @return the claims, which must not be changed; null if the signature has to be verified
      */
     @Nullable JsonNode claims(String token) {
-        String digest = digest(token);
+        String digest = Digests.sha256Hex(token);
         Verified verified =
                 lock.<@Nullable Verified>get(() -> {
                     forgetOld();
@@ -54,7 +51,7 @@ final class VerifiedTokens {
     }
 
     void add(String token, JsonNode claims) {
-        String digest = digest(token);
+        String digest = Digests.sha256Hex(token);
         lock.run(() -> {
             forgetOld();
             tokens.remove(digest);
@@ -68,15 +65,6 @@ final class VerifiedTokens {
         while (oldest.hasNext()
                 && (now - oldest.next().atNanos() >= LIFE_NANOS || tokens.size() > MOST)) {
             oldest.remove();
-        }
-    }
-
-    private static String digest(String token) {
-        try {
-            byte[] bytes = token.getBytes(StandardCharsets.UTF_8);
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JVM lacks SHA-256", e);
         }
     }
 }

@@ -7,12 +7,9 @@ import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.webhook.KubeconfigServer;
 import io.jarnetes.apiserver.server.webhook.TimedCache;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.Digests;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -50,18 +47,11 @@ public final class WebhookTokens implements TokenAuthenticator, AutoCloseable {
     public Optional<Authentication> authenticate(String token, List<String> audiences)
             throws AuthenticationException {
         List<String> wanted = audiences.isEmpty() ? own : audiences;
+        // Results are remembered under a digest, so that tokens themselves aren't kept.
         return cache.get(
-                digest(token) + wanted, AuthenticationException.class, () -> ask(token, wanted));
-    }
-
-    /** The key under which a result is remembered; tokens themselves aren't kept. */
-    private static String digest(String token) {
-        try {
-            byte[] bytes = token.getBytes(StandardCharsets.UTF_8);
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM lacks SHA-256", e);
-        }
+                Digests.sha256Hex(token) + wanted,
+                AuthenticationException.class,
+                () -> ask(token, wanted));
     }
 
     private Optional<Authentication> ask(String token, List<String> wanted)
