@@ -82,9 +82,7 @@ final class ContainerReport {
 
     static void end(ObjectNode status, ContainerStatus before, int code, Instant now) {
         String id = before.containerId();
-        if (!id.isEmpty()) {
-            status.put("containerID", id);
-        }
+        Trees.putUnlessEmpty(status, "containerID", id);
         status.put("restartCount", before.restartCount());
         if (before.lastState() instanceof ObjectNode last) {
             status.set("lastState", last.deepCopy());

@@ -3,6 +3,7 @@ package io.jarnetes.node;
 import io.jarnetes.kubemodel.Condition;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import java.time.Instant;
 import tools.jackson.databind.node.ArrayNode;
@@ -53,12 +54,8 @@ final class PodConditions {
         if (pod.generation() > 0) {
             condition.put("observedGeneration", pod.generation());
         }
-        if (!reason.isEmpty()) {
-            condition.put("reason", reason);
-        }
-        if (!message.isEmpty()) {
-            condition.put("message", message);
-        }
+        Trees.putUnlessEmpty(condition, "reason", reason);
+        Trees.putUnlessEmpty(condition, "message", message);
         for (int i = 0; i < conditions.size(); i++) {
             Condition before = new Condition(conditions.path(i));
             if (before.type().equals(type)) {

@@ -126,9 +126,7 @@ final class PodResize {
         resources(summary, "initContainers", pod.initContainers());
         resources(summary, "containers", pod.containers());
         summary.put("generation", pod.generation());
-        if (!error.isEmpty()) {
-            summary.put("error", error);
-        }
+        Trees.putUnlessEmpty(summary, "error", error);
         return summary.toString();
     }
 

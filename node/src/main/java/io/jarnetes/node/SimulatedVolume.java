@@ -3,6 +3,7 @@ package io.jarnetes.node;
 import io.jarnetes.kubeclient.VolumeRules;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.storage.PersistentVolumeClaim;
 import io.jarnetes.kubemodel.objects.storage.StorageClass;
 import java.util.List;
@@ -54,9 +55,7 @@ final class SimulatedVolume {
                                 "type",
                                 "DirectoryOrCreate"));
         String attributes = claim.volumeAttributesClassName();
-        if (!attributes.isEmpty()) {
-            spec.put("volumeAttributesClassName", attributes);
-        }
+        Trees.putUnlessEmpty(spec, "volumeAttributesClassName", attributes);
         if (!storageClass.mountOptions().isEmpty()) {
             spec.set("mountOptions", Json.tree(storageClass.mountOptions()));
         }

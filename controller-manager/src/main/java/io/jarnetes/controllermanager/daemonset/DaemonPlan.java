@@ -3,6 +3,7 @@ package io.jarnetes.controllermanager.daemonset;
 import io.jarnetes.kubemodel.NodeSelector;
 import io.jarnetes.kubemodel.RequiredNodeAffinity;
 import io.jarnetes.kubemodel.Requirement;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.objects.workloads.DaemonSet;
@@ -234,21 +235,13 @@ final class DaemonPlan {
         status.put("desiredNumberScheduled", desired);
         status.put("numberReady", ready);
         status.put("observedGeneration", set.generation());
-        put(status, "updatedNumberScheduled", updated);
-        put(status, "numberAvailable", available);
-        put(status, "numberUnavailable", desired - available);
+        Trees.putCount(status, "updatedNumberScheduled", updated);
+        Trees.putCount(status, "numberAvailable", available);
+        Trees.putCount(status, "numberUnavailable", desired - available);
         if (ready != available) {
             Duration wait = Duration.ofSeconds(set.minReadySeconds());
             again = again == null || wait.compareTo(again) < 0 ? wait : again;
         }
         return status;
-    }
-
-    private static void put(ObjectNode status, String field, int value) {
-        if (value == 0) {
-            status.remove(field);
-        } else {
-            status.put(field, value);
-        }
     }
 }

@@ -107,11 +107,12 @@ final class DeploymentStatus {
     void counted(List<ReplicaSet> sets, @Nullable ReplicaSet current) {
         int available = ReplicaSets.sum(sets, ReplicaSet::availableReplicas);
         status.put("observedGeneration", deployment.generation());
-        count("replicas", ReplicaSets.sum(sets, ReplicaSet::currentReplicas));
-        count("updatedReplicas", current == null ? 0 : current.currentReplicas());
-        count("readyReplicas", ReplicaSets.sum(sets, ReplicaSet::readyReplicas));
-        count("availableReplicas", available);
-        count("unavailableReplicas", Math.max(0, ReplicaSets.sizes(sets) - available));
+        Trees.putCount(status, "replicas", ReplicaSets.sum(sets, ReplicaSet::currentReplicas));
+        Trees.putCount(status, "updatedReplicas", current == null ? 0 : current.currentReplicas());
+        Trees.putCount(status, "readyReplicas", ReplicaSets.sum(sets, ReplicaSet::readyReplicas));
+        Trees.putCount(status, "availableReplicas", available);
+        Trees.putCount(
+                status, "unavailableReplicas", Math.max(0, ReplicaSets.sizes(sets) - available));
         if (sets.stream().allMatch(ReplicaSet::countsTerminating)) {
             status.put(
                     "terminatingReplicas", ReplicaSets.sum(sets, ReplicaSet::terminatingReplicas));
@@ -130,14 +131,6 @@ final class DeploymentStatus {
                     "False",
                     "MinimumReplicasUnavailable",
                     "Deployment does not have minimum availability.");
-        }
-    }
-
-    private void count(String field, int value) {
-        if (value == 0) {
-            status.remove(field);
-        } else {
-            status.put(field, value);
         }
     }
 

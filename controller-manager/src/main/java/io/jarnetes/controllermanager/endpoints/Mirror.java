@@ -91,9 +91,7 @@ final class Mirror {
                             "name", port.name(),
                             "port", port.port(),
                             "protocol", port.protocol());
-            if (!port.appProtocol().isEmpty()) {
-                tree.put("appProtocol", port.appProtocol());
-            }
+            Trees.putUnlessEmpty(tree, "appProtocol", port.appProtocol());
             array.add(tree);
         }
         return array;

@@ -175,9 +175,7 @@ final class Slices {
         for (Backends.Port port : ports.stream().sorted(PortOrder.OF_SLICES).toList()) {
             ObjectNode tree =
                     Json.of("name", port.name(), "port", port.port(), "protocol", port.protocol());
-            if (!port.appProtocol().isEmpty()) {
-                tree.put("appProtocol", port.appProtocol());
-            }
+            Trees.putUnlessEmpty(tree, "appProtocol", port.appProtocol());
             array.add(tree);
         }
         return array;
@@ -206,15 +204,11 @@ final class Slices {
                                 "name", pod.name(),
                                 "uid", pod.uid()));
         String hostname = Backends.hostname(service, pod);
-        if (!hostname.isEmpty()) {
-            endpoint.put("hostname", hostname);
-        }
+        Trees.putUnlessEmpty(endpoint, "hostname", hostname);
         if (!backend.node().isEmpty()) {
             endpoint.put("nodeName", backend.node());
             String zone = zones.apply(backend.node());
-            if (!zone.isEmpty()) {
-                endpoint.put("zone", zone);
-            }
+            Trees.putUnlessEmpty(endpoint, "zone", zone);
         }
         return endpoint;
     }

@@ -75,12 +75,8 @@ final class Subsets {
         Pod pod = backend.pod();
         ObjectNode address = Json.of("ip", pod.podIp());
         String hostname = Backends.hostname(service, pod);
-        if (!hostname.isEmpty()) {
-            address.put("hostname", hostname);
-        }
-        if (!backend.node().isEmpty()) {
-            address.put("nodeName", backend.node());
-        }
+        Trees.putUnlessEmpty(address, "hostname", hostname);
+        Trees.putUnlessEmpty(address, "nodeName", backend.node());
         address.set(
                 "targetRef",
                 Json.of(
@@ -97,13 +93,9 @@ final class Subsets {
                 .sorted(PortOrder.OF_ENDPOINTS)
                 .forEach(port -> {
                     ObjectNode tree = Trees.object();
-                    if (!port.name().isEmpty()) {
-                        tree.put("name", port.name());
-                    }
+                    Trees.putUnlessEmpty(tree, "name", port.name());
                     tree.put("port", port.port()).put("protocol", port.protocol());
-                    if (!port.appProtocol().isEmpty()) {
-                        tree.put("appProtocol", port.appProtocol());
-                    }
+                    Trees.putUnlessEmpty(tree, "appProtocol", port.appProtocol());
                     array.add(tree);
                 });
         return array;

@@ -3,6 +3,7 @@ package io.jarnetes.controllermanager.framework;
 import io.jarnetes.kubemodel.Condition;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.Trees;
 import java.time.Instant;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -30,12 +31,8 @@ public final class Conditions {
         boolean same = before.status().equals(value);
         condition.put(
                 "lastTransitionTime", same ? before.lastTransitionTime() : KubeObject.time(now));
-        if (!reason.isEmpty()) {
-            condition.put("reason", reason);
-        }
-        if (!message.isEmpty()) {
-            condition.put("message", message);
-        }
+        Trees.putUnlessEmpty(condition, "reason", reason);
+        Trees.putUnlessEmpty(condition, "message", message);
         if (same && before.reason().equals(reason) && before.message().equals(message)) {
             return false;
         }

@@ -5,6 +5,7 @@ import io.jarnetes.controllermanager.framework.DeletionOrder;
 import io.jarnetes.kubemodel.Condition;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.objects.workloads.Job;
 import java.time.Duration;
@@ -148,14 +149,6 @@ final class JobPlan {
                         .track(end != null, end != null && !end.success()));
         if (end != null) {
             conclude(end);
-        }
-    }
-
-    private void put(String field, int value) {
-        if (value == 0) {
-            status.remove(field);
-        } else {
-            status.put(field, value);
         }
     }
 
@@ -334,7 +327,7 @@ final class JobPlan {
         delete.forEach(pod -> leaving.add(pod.uid()));
         drop.forEach(pod -> leaving.add(pod.uid()));
         List<Pod> left = active.stream().filter(pod -> !leaving.contains(pod.uid())).toList();
-        put("active", left.size());
+        Trees.putCount(status, "active", left.size());
         status.put("ready", (int) left.stream().filter(Pod::ready).count());
         status.put("terminating", pods.terminating().size() + leaving.size());
     }

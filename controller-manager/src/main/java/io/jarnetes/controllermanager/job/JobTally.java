@@ -73,17 +73,9 @@ final class JobTally {
         } else {
             status.put("completedIndexes", CompletedIndexes.text(done));
         }
-        put("succeeded", done.size());
+        Trees.putCount(status, "succeeded", done.size());
         if (pods.perIndex()) {
             status.put("failedIndexes", CompletedIndexes.text(of.failed()));
-        }
-    }
-
-    private void put(String field, int value) {
-        if (value == 0) {
-            status.remove(field);
-        } else {
-            status.put(field, value);
         }
     }
 
@@ -135,6 +127,6 @@ final class JobTally {
         if (list.isEmpty()) {
             uncounted.remove(field);
         }
-        put(field, Trees.integer(status, 0, field) + counted);
+        Trees.putCount(status, field, Trees.integer(status, 0, field) + counted);
     }
 }

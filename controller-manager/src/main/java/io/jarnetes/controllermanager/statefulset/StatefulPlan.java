@@ -2,6 +2,7 @@ package io.jarnetes.controllermanager.statefulset;
 
 import io.jarnetes.controllermanager.framework.Revisions;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.objects.workloads.StatefulSet;
 import java.time.Instant;
@@ -215,21 +216,13 @@ final class StatefulPlan {
                 updated == wanted && ready == wanted && pods.size() == wanted && set.rolling();
         status.put("observedGeneration", set.generation());
         status.put("replicas", pods.size());
-        put(status, "readyReplicas", ready);
+        Trees.putCount(status, "readyReplicas", ready);
         status.put("availableReplicas", available);
-        put(status, "updatedReplicas", updated);
-        put(status, "currentReplicas", complete ? updated : Math.max(0, current));
+        Trees.putCount(status, "updatedReplicas", updated);
+        Trees.putCount(status, "currentReplicas", complete ? updated : Math.max(0, current));
         status.put("updateRevision", updateName);
         status.put("currentRevision", complete ? updateName : currentName);
         status.put("collisionCount", collisions);
         return status;
-    }
-
-    private static void put(ObjectNode status, String field, int value) {
-        if (value == 0) {
-            status.remove(field);
-        } else {
-            status.put(field, value);
-        }
     }
 }

@@ -58,9 +58,7 @@ final class StatefulPod {
         ObjectNode spec = pod.withObjectProperty("spec");
         spec.put("hostname", name);
         String service = set.serviceName();
-        if (!service.isEmpty()) {
-            spec.put("subdomain", service);
-        }
+        Trees.putUnlessEmpty(spec, "subdomain", service);
         volumes(set, ordinal, spec);
         return pod;
     }

@@ -8,6 +8,7 @@ import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Secret;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -94,9 +95,7 @@ public final class TokenController {
         }
         ObjectNode tree = secret.copy();
         ObjectNode data = tree.withObjectProperty("data");
-        if (!ca.isEmpty()) {
-            data.put("ca.crt", ca);
-        }
+        Trees.putUnlessEmpty(data, "ca.crt", ca);
         data.put("namespace", encoded(secret.namespace()));
         if (secret.data("token").isEmpty()) {
             data.put("token", encoded(token.sign(account, secret)));

@@ -10,6 +10,7 @@ import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.VolumeRules;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.storage.PersistentVolume;
 import io.jarnetes.kubemodel.objects.storage.PersistentVolumeClaim;
 import io.jarnetes.kubemodel.objects.storage.StorageClass;
@@ -286,9 +287,7 @@ public final class VolumeBinder implements Controller {
             status.set("accessModes", volume.accessModeTrees().deepCopy());
             status.set("capacity", volume.capacity().deepCopy());
             String attributes = volume.volumeAttributesClassName();
-            if (!attributes.isEmpty()) {
-                status.put("currentVolumeAttributesClassName", attributes);
-            }
+            Trees.putUnlessEmpty(status, "currentVolumeAttributesClassName", attributes);
         }
         if (changed) {
             client.update(Resource.PERSISTENT_VOLUME_CLAIMS, tree, "status");

@@ -96,16 +96,12 @@ public final class EventRecorder implements AutoCloseable {
     public static ObjectNode reference(KubeObject about, String fieldPath) {
         ObjectNode reference = Trees.object();
         reference.put("kind", about.kind());
-        if (!about.namespace().isEmpty()) {
-            reference.put("namespace", about.namespace());
-        }
+        Trees.putUnlessEmpty(reference, "namespace", about.namespace());
         reference.put("name", about.name());
         reference.put("uid", about.uid());
         reference.put("apiVersion", about.apiVersion());
         reference.put("resourceVersion", about.resourceVersion());
-        if (!fieldPath.isEmpty()) {
-            reference.put("fieldPath", fieldPath);
-        }
+        Trees.putUnlessEmpty(reference, "fieldPath", fieldPath);
         return reference;
     }
 
@@ -193,9 +189,7 @@ public final class EventRecorder implements AutoCloseable {
     private ObjectNode core(Occurrence occurrence, String message) {
         String now = KubeObject.time(clock.instant());
         ObjectNode source = Json.of("component", component);
-        if (!host.isEmpty()) {
-            source.put("host", host);
-        }
+        Trees.putUnlessEmpty(source, "host", host);
         return Json.of(
                 "involvedObject", occurrence.regarding(),
                 "reason", occurrence.reason(),

@@ -169,6 +169,22 @@ public final class Trees {
         return parent.get(name) instanceof ArrayNode array ? array : parent.putArray(name);
     }
 
+    /** Writes a text like Go's {@code omitempty}: an empty one leaves the object as it is. */
+    public static void putUnlessEmpty(ObjectNode object, String name, String text) {
+        if (!text.isEmpty()) {
+            object.put(name, text);
+        }
+    }
+
+    /** Sets a count. Zero removes the field, because Go omits it. */
+    public static void putCount(ObjectNode object, String name, int count) {
+        if (count == 0) {
+            object.remove(name);
+        } else {
+            object.put(name, count);
+        }
+    }
+
     /** Copies the fields that {@code to} lacks. */
     public static void fill(@Nullable JsonNode from, ObjectNode to) {
         if (from instanceof ObjectNode object) {

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.schema.conversion;
 
+import io.jarnetes.kubemodel.Trees;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
@@ -21,7 +22,7 @@ final class Autoscalers {
     private Autoscalers() {}
 
     static void toV1(ObjectNode object) {
-        ObjectNode spec = child(object, "spec");
+        ObjectNode spec = Trees.child(object, "spec");
         ArrayNode others = JsonNodeFactory.instance.arrayNode();
         JsonNode metrics = spec.remove("metrics");
         if (metrics != null) {
@@ -60,7 +61,7 @@ final class Autoscalers {
     }
 
     static void toV2(ObjectNode object) {
-        ObjectNode spec = child(object, "spec");
+        ObjectNode spec = Trees.child(object, "spec");
         ArrayNode metrics = JsonNodeFactory.instance.arrayNode();
         if (take(object, "metrics") instanceof ArrayNode others) {
             metrics.addAll(others);
@@ -91,13 +92,10 @@ final class Autoscalers {
         }
     }
 
-    private static ObjectNode child(ObjectNode object, String field) {
-        return object.get(field) instanceof ObjectNode child ? child : object.putObject(field);
-    }
-
     private static void annotate(ObjectNode object, String name, @Nullable JsonNode value) {
         if (value != null && !value.isNull()) {
-            child(child(object, "metadata"), "annotations").put(PREFIX + name, value.toString());
+            Trees.child(Trees.child(object, "metadata"), "annotations")
+                    .put(PREFIX + name, value.toString());
         }
     }
 

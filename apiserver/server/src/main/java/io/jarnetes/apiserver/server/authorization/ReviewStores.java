@@ -68,9 +68,7 @@ public final class ReviewStores {
             if (decision.verdict() == Decision.Verdict.DENY) {
                 status.put("denied", true);
             }
-            if (!decision.reason().isEmpty()) {
-                status.put("reason", decision.reason());
-            }
+            Trees.putUnlessEmpty(status, "reason", decision.reason());
             return review;
         }
 
@@ -233,9 +231,7 @@ public final class ReviewStores {
                 put(node, "nonResourceURLs", rule.nonResourceURLs(), false);
             }
             status.put("incomplete", rules.incomplete());
-            if (!rules.evaluationError().isEmpty()) {
-                status.put("evaluationError", rules.evaluationError());
-            }
+            Trees.putUnlessEmpty(status, "evaluationError", rules.evaluationError());
             return answer;
         }
 

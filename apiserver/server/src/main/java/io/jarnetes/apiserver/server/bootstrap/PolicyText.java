@@ -123,9 +123,7 @@ final class PolicyText {
         ObjectNode object = Trees.object();
         object.put("apiVersion", GROUP + "/v1").put("kind", kind);
         ObjectNode metadata = object.putObject("metadata").put("name", name);
-        if (!namespace.isEmpty()) {
-            metadata.put("namespace", namespace);
-        }
+        Trees.putUnlessEmpty(metadata, "namespace", namespace);
         metadata.putObject("labels").put("kubernetes.io/bootstrapping", "rbac-defaults");
         metadata.putObject("annotations")
                 .put("rbac.authorization.kubernetes.io/autoupdate", "true");

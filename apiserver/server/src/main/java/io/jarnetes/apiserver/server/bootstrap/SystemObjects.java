@@ -25,9 +25,7 @@ final class SystemObjects {
         ObjectNode object = Trees.object();
         object.put("apiVersion", apiVersion).put("kind", kind);
         ObjectNode metadata = object.putObject("metadata").put("name", name);
-        if (!namespace.isEmpty()) {
-            metadata.put("namespace", namespace);
-        }
+        Trees.putUnlessEmpty(metadata, "namespace", namespace);
         return object;
     }
 
@@ -148,9 +146,7 @@ final class SystemObjects {
                         .putObject("labels")
                         .put("kube-aggregator.kubernetes.io/automanaged", "onstart");
                 ObjectNode spec = service.putObject("spec");
-                if (!group.name().isEmpty()) {
-                    spec.put("group", group.name());
-                }
+                Trees.putUnlessEmpty(spec, "group", group.name());
                 spec.put("version", version.version())
                         .put("groupPriorityMinimum", group.priorityMinimum())
                         .put("versionPriority", version.priority());

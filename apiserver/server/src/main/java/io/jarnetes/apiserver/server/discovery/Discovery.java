@@ -5,6 +5,7 @@ import io.jarnetes.apiserver.schema.GroupVersion;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.schema.Subresource;
+import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -169,9 +170,7 @@ public final class Discovery {
         for (ApiGroup group : groups) {
             ObjectNode item = items.addObject();
             ObjectNode metadata = item.putObject("metadata");
-            if (!group.name().isEmpty()) {
-                metadata.put("name", group.name());
-            }
+            Trees.putUnlessEmpty(metadata, "name", group.name());
             ArrayNode versions = item.putArray("versions");
             for (ApiGroup.ApiVersion version : group.versions()) {
                 ObjectNode entry = versions.addObject().put("version", version.version());

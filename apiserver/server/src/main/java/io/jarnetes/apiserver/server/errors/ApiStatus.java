@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.errors;
 
+import io.jarnetes.kubemodel.Trees;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -27,10 +28,10 @@ public record ApiStatus(
         ObjectNode status = JsonNodeFactory.instance.objectNode();
         status.put("kind", "Status");
         status.put("apiVersion", "v1");
-        putText(status.putObject("metadata"), "continue", continueToken);
+        Trees.putUnlessEmpty(status.putObject("metadata"), "continue", continueToken);
         status.put("status", code == 0 || (code >= 200 && code < 300) ? "Success" : "Failure");
-        putText(status, "message", message);
-        putText(status, "reason", reason);
+        Trees.putUnlessEmpty(status, "message", message);
+        Trees.putUnlessEmpty(status, "reason", reason);
         if (details != null) {
             status.set("details", detailsTree(details));
         }
@@ -42,28 +43,22 @@ public record ApiStatus(
 
     private static ObjectNode detailsTree(StatusDetails details) {
         ObjectNode tree = JsonNodeFactory.instance.objectNode();
-        putText(tree, "name", details.name());
-        putText(tree, "group", details.group());
-        putText(tree, "kind", details.kind());
-        putText(tree, "uid", details.uid());
+        Trees.putUnlessEmpty(tree, "name", details.name());
+        Trees.putUnlessEmpty(tree, "group", details.group());
+        Trees.putUnlessEmpty(tree, "kind", details.kind());
+        Trees.putUnlessEmpty(tree, "uid", details.uid());
         if (!details.causes().isEmpty()) {
             var causes = tree.putArray("causes");
             for (StatusCause cause : details.causes()) {
                 ObjectNode node = causes.addObject();
-                putText(node, "reason", cause.reason());
-                putText(node, "message", cause.message());
-                putText(node, "field", cause.field());
+                Trees.putUnlessEmpty(node, "reason", cause.reason());
+                Trees.putUnlessEmpty(node, "message", cause.message());
+                Trees.putUnlessEmpty(node, "field", cause.field());
             }
         }
         if (details.retryAfterSeconds() > 0) {
             tree.put("retryAfterSeconds", details.retryAfterSeconds());
         }
         return tree;
-    }
-
-    private static void putText(ObjectNode node, String field, String text) {
-        if (!text.isEmpty()) {
-            node.put(field, text);
-        }
     }
 }

@@ -174,7 +174,7 @@ final class AuditTrail {
             }
         }
         sources(headers).forEach(event.putArray("sourceIPs")::add);
-        put(event, "userAgent", agent(headers.get("User-Agent", "")));
+        Trees.putUnlessEmpty(event, "userAgent", agent(headers.get("User-Agent", "")));
         if (asked.resourceRequest()) {
             event.set("objectRef", reference(stage.equals("RequestReceived") ? null : body));
         }
@@ -224,14 +224,17 @@ final class AuditTrail {
     private ObjectNode reference(@Nullable JsonNode object) {
         JsonNode metadata = object == null ? Trees.object() : object.path("metadata");
         ObjectNode reference = Trees.object();
-        put(reference, "resource", asked.resource());
-        put(reference, "namespace", first(asked.namespace(), Trees.text(metadata, "namespace")));
-        put(reference, "name", first(asked.name(), Trees.text(metadata, "name")));
-        put(reference, "uid", Trees.text(metadata, "uid"));
-        put(reference, "apiGroup", asked.apiGroup());
-        put(reference, "apiVersion", asked.apiVersion());
-        put(reference, "resourceVersion", Trees.text(metadata, "resourceVersion"));
-        put(reference, "subresource", asked.subresource());
+        Trees.putUnlessEmpty(reference, "resource", asked.resource());
+        Trees.putUnlessEmpty(
+                reference,
+                "namespace",
+                first(asked.namespace(), Trees.text(metadata, "namespace")));
+        Trees.putUnlessEmpty(reference, "name", first(asked.name(), Trees.text(metadata, "name")));
+        Trees.putUnlessEmpty(reference, "uid", Trees.text(metadata, "uid"));
+        Trees.putUnlessEmpty(reference, "apiGroup", asked.apiGroup());
+        Trees.putUnlessEmpty(reference, "apiVersion", asked.apiVersion());
+        Trees.putUnlessEmpty(reference, "resourceVersion", Trees.text(metadata, "resourceVersion"));
+        Trees.putUnlessEmpty(reference, "subresource", asked.subresource());
         return reference;
     }
 
@@ -239,17 +242,11 @@ final class AuditTrail {
         return one.isEmpty() ? other : one;
     }
 
-    private static void put(ObjectNode node, String field, String text) {
-        if (!text.isEmpty()) {
-            node.put(field, text);
-        }
-    }
-
     private static ObjectNode tree(@Nullable UserInfo user) {
         ObjectNode tree = Trees.object();
         if (user != null) {
-            put(tree, "username", user.name());
-            put(tree, "uid", user.uid());
+            Trees.putUnlessEmpty(tree, "username", user.name());
+            Trees.putUnlessEmpty(tree, "uid", user.uid());
             if (!user.groups().isEmpty()) {
                 user.groups().forEach(tree.putArray("groups")::add);
             }

@@ -9,6 +9,7 @@ import io.jarnetes.apiserver.schema.GroupVersion;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.ScalarType;
 import io.jarnetes.apiserver.schema.TypeSchema;
+import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -86,9 +87,7 @@ final class Definitions {
         ObjectNode node = NODES.objectNode();
         TypeSchema type = schema.type(name).orElse(null);
         String text = type == null ? patchText(name) : descriptions.of(type);
-        if (!text.isEmpty()) {
-            node.put("description", text);
-        }
+        Trees.putUnlessEmpty(node, "description", text);
         if (value(name, node) || type == null) {
             return node;
         }
@@ -175,9 +174,7 @@ final class Definitions {
     private ObjectNode property(TypeSchema type, FieldSchema field) {
         ObjectNode node = NODES.objectNode();
         String text = descriptions.of(type, field);
-        if (!text.isEmpty()) {
-            node.put("description", text);
-        }
+        Trees.putUnlessEmpty(node, "description", text);
         List<String> values = enums.of(type.name(), field.name());
         switch (field.shape()) {
             case SINGLE -> single(field, node, values);

@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.server.openapi.Parameters.Parameter;
 import io.jarnetes.kubemodel.GoJson;
+import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -216,9 +217,7 @@ public final class OpenApiV2 {
                             : definitions.ref(operation.answer()));
         }
         responses.putObject("401").put("description", "Unauthorized");
-        if (!operation.action().isEmpty()) {
-            node.put("x-kubernetes-action", operation.action());
-        }
+        Trees.putUnlessEmpty(node, "x-kubernetes-action", operation.action());
         if (operation.kind() != null) {
             node.putObject("x-kubernetes-group-version-kind")
                     .put("group", operation.kind().group())

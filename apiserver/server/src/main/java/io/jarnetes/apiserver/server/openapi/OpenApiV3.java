@@ -10,6 +10,7 @@ import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.server.discovery.ETag;
 import io.jarnetes.apiserver.server.openapi.Parameters.Parameter;
 import io.jarnetes.kubemodel.GoJson;
+import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -230,9 +231,7 @@ public final class OpenApiV3 {
             answer(operation, responses.putObject(String.valueOf(code)), code, definitions);
         }
         responses.putObject("401").put("description", "Unauthorized");
-        if (!operation.action().isEmpty()) {
-            node.put("x-kubernetes-action", operation.action());
-        }
+        Trees.putUnlessEmpty(node, "x-kubernetes-action", operation.action());
         if (operation.kind() != null) {
             node.putObject("x-kubernetes-group-version-kind")
                     .put("group", operation.kind().group())

@@ -32,24 +32,18 @@ public record VersionedRequest(
                         attributes.group(), attributes.version(), attributes.resource());
         request.set("kind", kind(match.kind()));
         request.set("resource", resource(match.resource()));
-        text(request, "subResource", attributes.subresource());
+        Trees.putUnlessEmpty(request, "subResource", attributes.subresource());
         request.set("requestKind", kind(match.requestKind()));
         request.set("requestResource", resource(own));
-        text(request, "requestSubResource", attributes.subresource());
-        text(request, "name", attributes.name());
-        text(request, "namespace", attributes.namespace());
+        Trees.putUnlessEmpty(request, "requestSubResource", attributes.subresource());
+        Trees.putUnlessEmpty(request, "name", attributes.name());
+        Trees.putUnlessEmpty(request, "namespace", attributes.namespace());
         request.put("operation", attributes.operation().name());
         request.set("userInfo", user(attributes.user()));
         request.put("dryRun", attributes.dryRun());
         ObjectNode options = attributes.options();
         request.set("options", options == null ? null : options.deepCopy());
         return request;
-    }
-
-    private static void text(ObjectNode node, String field, String value) {
-        if (!value.isEmpty()) {
-            node.put(field, value);
-        }
     }
 
     private static ObjectNode kind(GroupVersionKind kind) {
@@ -68,8 +62,8 @@ public record VersionedRequest(
 
     private static ObjectNode user(UserInfo user) {
         ObjectNode tree = Trees.object();
-        text(tree, "username", user.name());
-        text(tree, "uid", user.uid());
+        Trees.putUnlessEmpty(tree, "username", user.name());
+        Trees.putUnlessEmpty(tree, "uid", user.uid());
         if (!user.groups().isEmpty()) {
             ArrayNode groups = tree.putArray("groups");
             user.groups().forEach(groups::add);

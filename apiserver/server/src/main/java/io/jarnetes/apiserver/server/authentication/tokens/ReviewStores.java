@@ -49,12 +49,8 @@ public final class ReviewStores {
     /** A user in the form of the API's {@code UserInfo}. */
     public static ObjectNode userInfo(UserInfo user) {
         ObjectNode tree = Trees.object();
-        if (!user.name().isEmpty()) {
-            tree.put("username", user.name());
-        }
-        if (!user.uid().isEmpty()) {
-            tree.put("uid", user.uid());
-        }
+        Trees.putUnlessEmpty(tree, "username", user.name());
+        Trees.putUnlessEmpty(tree, "uid", user.uid());
         if (!user.groups().isEmpty()) {
             user.groups().forEach(tree.putArray("groups")::add);
         }

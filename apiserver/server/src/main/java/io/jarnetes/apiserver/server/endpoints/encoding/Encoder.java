@@ -368,9 +368,7 @@ public final class Encoder {
     private ObjectNode table(List<ObjectNode> objects, String resourceVersion) {
         ObjectNode table = tables.table(definition, objects, include);
         ObjectNode metadata = table.putObject("metadata");
-        if (!resourceVersion.isEmpty()) {
-            metadata.put("resourceVersion", resourceVersion);
-        }
+        Trees.putUnlessEmpty(metadata, "resourceVersion", resourceVersion);
         return table;
     }
 
@@ -379,12 +377,8 @@ public final class Encoder {
         list.put("kind", kind);
         list.put("apiVersion", apiVersion);
         ObjectNode metadata = list.putObject("metadata");
-        if (!listing.resourceVersion().isEmpty()) {
-            metadata.put("resourceVersion", listing.resourceVersion());
-        }
-        if (!listing.continueToken().isEmpty()) {
-            metadata.put("continue", listing.continueToken());
-        }
+        Trees.putUnlessEmpty(metadata, "resourceVersion", listing.resourceVersion());
+        Trees.putUnlessEmpty(metadata, "continue", listing.continueToken());
         Long remaining = listing.remainingItemCount();
         if (remaining != null) {
             metadata.put("remainingItemCount", remaining);

@@ -156,9 +156,7 @@ public final class ScaleStore implements Store {
         ObjectNode status = scale.putObject("status");
         status.put("replicas", Replicas.at(parent, replicas.present()));
         String text = selector.apply(parent);
-        if (!text.isEmpty()) {
-            status.put("selector", text);
-        }
+        Trees.putUnlessEmpty(status, "selector", text);
         return scale;
     }
 

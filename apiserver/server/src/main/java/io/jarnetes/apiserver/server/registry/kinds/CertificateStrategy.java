@@ -52,9 +52,7 @@ final class CertificateStrategy implements Strategy {
         spec.remove(List.of("username", "uid", "groups", "extra"));
         UserInfo user = context.user();
         spec.put("username", user.name());
-        if (!user.uid().isEmpty()) {
-            spec.put("uid", user.uid());
-        }
+        Trees.putUnlessEmpty(spec, "uid", user.uid());
         if (!user.groups().isEmpty()) {
             ArrayNode groups = spec.putArray("groups");
             user.groups().forEach(groups::add);

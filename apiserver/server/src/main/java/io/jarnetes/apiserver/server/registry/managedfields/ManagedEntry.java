@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
+import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -65,14 +66,10 @@ record ManagedEntry(
         tree.put("manager", manager);
         tree.put("operation", operation);
         tree.put("apiVersion", apiVersion);
-        if (!time.isEmpty()) {
-            tree.put("time", time);
-        }
+        Trees.putUnlessEmpty(tree, "time", time);
         tree.put("fieldsType", "FieldsV1");
         tree.set("fieldsV1", fields.toTree());
-        if (!subresource.isEmpty()) {
-            tree.put("subresource", subresource);
-        }
+        Trees.putUnlessEmpty(tree, "subresource", subresource);
         return tree;
     }
 
