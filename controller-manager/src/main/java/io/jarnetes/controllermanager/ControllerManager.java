@@ -19,7 +19,6 @@ import io.jarnetes.kubeclient.component.ServingConfig;
 import io.jarnetes.kubeclient.component.ServingEndpoint;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubeclient.informers.Informers;
-import io.jarnetes.kubemodel.KubeObject;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -156,7 +155,7 @@ public final class ControllerManager implements AutoCloseable {
             elector.acquire();
             // On a slow machine, starting the controllers takes longer than the lease lasts.
             starter.start();
-            announce(elector, election.identity());
+            elector.announce(elections);
             elector.renew();
             log.error("leaderelection lost");
             lost.complete(null);
@@ -177,13 +176,6 @@ public final class ControllerManager implements AutoCloseable {
         String identity = election == null ? "" : election.identity();
         return new EventRecorder(
                 client, EventRecorder.Style.CORE, NAME, identity, clock, log, supervisor);
-    }
-
-    private void announce(LeaderElector elector, String identity) {
-        KubeObject lease = elector.lease();
-        if (lease != null) {
-            elections.normal(lease, "LeaderElection", identity + " became leader");
-        }
     }
 
     private boolean enabled(Catalog.Entry entry) {

@@ -107,16 +107,9 @@ final class PodStatus {
         ObjectNode status = Trees.object();
         status.withArrayProperty("conditions")
                 .add(
-                        Json.of(
-                                "type",
-                                "DisruptionTarget",
-                                "status",
-                                "True",
-                                "lastTransitionTime",
-                                KubeObject.time(clock.instant()),
-                                "reason",
+                        Condition.disruptionTarget(
+                                clock.instant(),
                                 "PreemptionByScheduler",
-                                "message",
                                 schedulerName
                                         + ": preempting to accommodate a higher priority pod"));
         patch(victim, status);

@@ -13,7 +13,6 @@ import io.jarnetes.kubeclient.component.LeaderElector;
 import io.jarnetes.kubeclient.component.ServingConfig;
 import io.jarnetes.kubeclient.component.ServingEndpoint;
 import io.jarnetes.kubeclient.informers.Informers;
-import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.scheduler.framework.Profile;
 import io.jarnetes.scheduler.queue.Nominator;
 import io.jarnetes.scheduler.queue.SchedulingQueue;
@@ -159,8 +158,8 @@ public final class Scheduler implements AutoCloseable {
             if (closed) {
                 started.interrupt();
             }
-            if (election != null && elector != null) {
-                announce(elector, election.identity());
+            if (elector != null) {
+                elector.announce(elections);
                 elector.renew();
                 log.error("Leaderelection lost");
                 lost.complete(null);
@@ -193,13 +192,6 @@ public final class Scheduler implements AutoCloseable {
             loop.run();
         } catch (StoppedException e) {
             // The scheduler was closed.
-        }
-    }
-
-    private void announce(LeaderElector elector, String identity) {
-        KubeObject lease = elector.lease();
-        if (lease != null) {
-            elections.normal(lease, "LeaderElection", identity + " became leader");
         }
     }
 

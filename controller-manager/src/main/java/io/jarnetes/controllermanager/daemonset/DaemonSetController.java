@@ -121,7 +121,7 @@ public final class DaemonSetController {
         if (found.collisions() > 0) {
             status.put("collisionCount", found.collisions());
         }
-        writeStatus(set, status);
+        client.updateStatus(Resource.DAEMON_SETS, set, status);
         Set<String> live = new HashSet<>(Set.of(hash));
         mine.forEach(pod -> live.add(pod.label(Revisions.HASH_LABEL)));
         revisions.truncate(set, history, live);
@@ -166,15 +166,6 @@ public final class DaemonSetController {
         spec.set("tolerations", NodeFit.tolerations(set.templatePod()));
         NodeFit.pin(spec, node);
         return pod;
-    }
-
-    private void writeStatus(DaemonSet set, ObjectNode status) {
-        if (Trees.same(status, set.status())) {
-            return;
-        }
-        ObjectNode tree = set.copy();
-        tree.set("status", status);
-        client.update(Resource.DAEMON_SETS, tree, "status");
     }
 
     /** Passes on changes of labels and taints; heartbeats don't matter here. */

@@ -11,7 +11,6 @@ import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.OwnerReference;
-import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.objects.workloads.PodDisruptionBudget;
 import io.jarnetes.kubemodel.objects.workloads.Scale;
@@ -185,12 +184,7 @@ public final class DisruptionController {
     }
 
     private void write(PodDisruptionBudget budget, ObjectNode status) {
-        if (Trees.same(status, budget.status())) {
-            return;
-        }
-        ObjectNode tree = budget.copy();
-        tree.set("status", status);
-        client.update(Resource.POD_DISRUPTION_BUDGETS, tree, "status");
+        client.updateStatus(Resource.POD_DISRUPTION_BUDGETS, budget, status);
     }
 
     /** The expected number of pods can't be determined. */

@@ -8,6 +8,7 @@ import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.EventRecorder;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.informers.Informer;
+import io.jarnetes.kubemodel.Condition;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Taint;
@@ -111,16 +112,9 @@ public final class TaintEviction {
                             Json.of(
                                     "conditions",
                                     List.of(
-                                            Json.of(
-                                                    "type",
-                                                    "DisruptionTarget",
-                                                    "status",
-                                                    "True",
-                                                    "lastTransitionTime",
-                                                    KubeObject.time(clock.instant()),
-                                                    "reason",
+                                            Condition.disruptionTarget(
+                                                    clock.instant(),
                                                     "DeletionByTaintManager",
-                                                    "message",
                                                     "Taint manager: deleting due to NoExecute"
                                                             + " taint")))));
             client.delete(Resource.PODS.path(pod), ApiClient.onlyUid(pod.uid()));

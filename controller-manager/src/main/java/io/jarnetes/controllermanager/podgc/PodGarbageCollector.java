@@ -7,8 +7,8 @@ import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.ReconcileLoop;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.informers.Informer;
+import io.jarnetes.kubemodel.Condition;
 import io.jarnetes.kubemodel.Json;
-import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.kubemodel.objects.Pod;
 import java.time.Clock;
@@ -135,12 +135,10 @@ public final class PodGarbageCollector implements Controller {
                     fail(
                             pod,
                             List.of(
-                                    Json.of(
-                                            "type", "DisruptionTarget",
-                                            "status", "True",
-                                            "lastTransitionTime", KubeObject.time(clock.instant()),
-                                            "reason", "DeletionByPodGC",
-                                            "message", "PodGC: node no longer exists")));
+                                    Condition.disruptionTarget(
+                                            clock.instant(),
+                                            "DeletionByPodGC",
+                                            "PodGC: node no longer exists")));
                     delete(pod);
                 }
             }

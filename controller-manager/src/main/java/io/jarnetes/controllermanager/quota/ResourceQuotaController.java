@@ -133,12 +133,7 @@ public final class ResourceQuotaController {
             }
         }
         ObjectNode status = Json.of("hard", quota.hard().deepCopy(), "used", used);
-        if (Trees.same(status, quota.status())) {
-            return;
-        }
-        ObjectNode tree = quota.copy();
-        tree.set("status", status);
-        client.update(Resource.RESOURCE_QUOTAS, tree, "status");
+        client.updateStatus(Resource.RESOURCE_QUOTAS, quota, status);
     }
 
     /** The usage of one limit; null if its name is unknown. */

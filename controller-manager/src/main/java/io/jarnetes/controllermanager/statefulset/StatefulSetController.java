@@ -12,7 +12,6 @@ import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.EventRecorder;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.informers.Informer;
-import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.objects.workloads.ControllerRevision;
 import io.jarnetes.kubemodel.objects.workloads.StatefulSet;
@@ -21,7 +20,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Watches StatefulSets and pods, and carries out what {@link StatefulPlan} decides. */
 public final class StatefulSetController {
@@ -96,7 +94,7 @@ public final class StatefulSetController {
                         found.collisions(),
                         clock.instant());
         StatefulPlan.Decision decision = plan.decide();
-        writeStatus(set, decision.status());
+        client.updateStatus(Resource.STATEFUL_SETS, set, decision.status());
         for (StatefulPlan.Creation creation : decision.create()) {
             pods(set).create(creation.ordinal(), creation.current() ? current : update);
         }
@@ -134,14 +132,5 @@ public final class StatefulSetController {
         live.add(update.name());
         mine.forEach(pod -> live.add(pod.label(Revisions.HASH_LABEL)));
         revisions.truncate(set, history, live);
-    }
-
-    private void writeStatus(StatefulSet set, ObjectNode status) {
-        if (Trees.same(status, set.status())) {
-            return;
-        }
-        ObjectNode tree = set.copy();
-        tree.set("status", status);
-        client.update(Resource.STATEFUL_SETS, tree, "status");
     }
 }

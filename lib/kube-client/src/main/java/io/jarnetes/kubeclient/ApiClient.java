@@ -203,6 +203,16 @@ public final class ApiClient implements AutoCloseable {
         return update(subresource.isEmpty() ? path : path + "/" + subresource, object);
     }
 
+    /** Replaces the status of an object that was read, unless it has this status already. */
+    public void updateStatus(Resource resource, KubeObject object, ObjectNode status) {
+        if (Trees.same(status, object.status())) {
+            return;
+        }
+        ObjectNode tree = object.copy();
+        tree.set("status", status);
+        update(resource, tree, "status");
+    }
+
     public KubeObject patch(String path, Patch type, JsonNode patch) {
         return KubeObject.of(send("PATCH", path, JSON_TYPE, type.mediaType, Json.bytes(patch)));
     }

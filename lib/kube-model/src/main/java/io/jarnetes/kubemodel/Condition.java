@@ -1,8 +1,10 @@
 package io.jarnetes.kubemodel;
 
+import java.time.Instant;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** An entry of {@code status.conditions}; if the object has no such entry, all texts are empty. */
 public record Condition(JsonNode tree) {
@@ -21,6 +23,16 @@ public record Condition(JsonNode tree) {
 
     static List<Condition> all(JsonNode status) {
         return Trees.all(status.path("conditions"), Condition::new);
+    }
+
+    /** The condition that says why a pod is about to be evicted. */
+    public static ObjectNode disruptionTarget(Instant now, String reason, String message) {
+        return Trees.object()
+                .put("type", "DisruptionTarget")
+                .put("status", "True")
+                .put("lastTransitionTime", KubeObject.time(now))
+                .put("reason", reason)
+                .put("message", message);
     }
 
     public boolean exists() {

@@ -5,6 +5,7 @@ import io.jarnetes.base.Watchdog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
+import io.jarnetes.kubeclient.EventRecorder;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
@@ -151,9 +152,17 @@ public final class LeaderElector {
                 "context deadline exceeded");
     }
 
-    /** The Lease as last seen, for events about it. */
-    public @Nullable KubeObject lease() {
+    /** The Lease as last seen. */
+    @Nullable KubeObject lease() {
         return observed;
+    }
+
+    /** Records an event on the Lease that says who leads now. */
+    public void announce(EventRecorder events) {
+        KubeObject lease = observed;
+        if (lease != null) {
+            events.normal(lease, "LeaderElection", settings.identity() + " became leader");
+        }
     }
 
     /** Tries once to acquire or renew the lease. */
