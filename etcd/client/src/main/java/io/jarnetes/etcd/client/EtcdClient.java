@@ -1,11 +1,11 @@
 package io.jarnetes.etcd.client;
 
+import io.jarnetes.base.Futures;
 import io.jarnetes.etcd.client.grpc.Endpoints;
 import io.netty.channel.EventLoopGroup;
 import java.net.URI;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
 /**
@@ -85,10 +85,7 @@ public final class EtcdClient implements AutoCloseable {
             throw new EtcdException(EtcdException.Code.CANCELLED, "the call was cancelled");
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
-            while (cause instanceof CompletionException && cause.getCause() != null) {
-                cause = cause.getCause();
-            }
-            throw EtcdException.of(cause == null ? e : cause);
+            throw EtcdException.of(cause == null ? e : Futures.cause(cause));
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.jarnetes.etcd.server;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.jarnetes.base.Futures;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseKeepAliveRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseKeepAliveResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseTimeToLiveRequest;
@@ -25,7 +26,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -115,17 +115,9 @@ final class PeerEndpoints {
         }
     }
 
-    private static Throwable cause(Throwable failure) {
-        Throwable cause = failure;
-        while (cause instanceof CompletionException && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return cause;
-    }
-
     /** The sender treats 404 as an unknown lease, and retries after any other status. */
     private static Response leaseFailure(Throwable failure) {
-        Throwable cause = cause(failure);
+        Throwable cause = Futures.cause(failure);
         boolean unknown =
                 (cause instanceof LeaseException e && e.code() == LeaseException.Code.NOT_FOUND)
                         || (cause instanceof ServerException s
@@ -146,7 +138,7 @@ final class PeerEndpoints {
                 .handle((v, failure) ->
                         failure == null
                                 ? Response.of(200, JSON, members())
-                                : promoteFailure(cause(failure)));
+                                : promoteFailure(Futures.cause(failure)));
     }
 
     private static Response promoteFailure(Throwable cause) {
@@ -180,7 +172,7 @@ final class PeerEndpoints {
                 .handle((hash, failure) ->
                         failure == null
                                 ? text(200, JSON, hashJson(hash))
-                                : text(400, TEXT, cause(failure).getMessage() + "\n"));
+                                : text(400, TEXT, Futures.cause(failure).getMessage() + "\n"));
     }
 
     private String hashJson(KeyValueHash hash) {

@@ -26,6 +26,11 @@ public final class ExitException extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private final int status;
 
+    /** Ends the program with {@link #ERROR}. */
+    public ExitException(String message) {
+        this(ERROR, message);
+    }
+
     public ExitException(int status, String message) {
         super(message);
         this.status = status;

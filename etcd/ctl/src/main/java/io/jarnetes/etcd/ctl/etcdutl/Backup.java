@@ -116,13 +116,16 @@ public final class Backup {
         Path from = Plan.log(plan.dataDir(), plan.walDir());
         Path to = Plan.log(plan.backupDir(), plan.backupWalDir());
         if (!Wal.exists(disk, from)) {
-            throw refused(from + " contains no write-ahead log; name its directory with --wal-dir");
+            throw new ExitException(
+                    from + " contains no write-ahead log; name its directory with --wal-dir");
         }
         if (Files.exists(target) && !disk.list(target).isEmpty()) {
-            throw refused(target + " is not empty; choose a new directory for the backup");
+            throw new ExitException(
+                    target + " is not empty; choose a new directory for the backup");
         }
         if (Wal.exists(disk, to)) {
-            throw refused(to + " already contains a write-ahead log; choose another directory");
+            throw new ExitException(
+                    to + " already contains a write-ahead log; choose another directory");
         }
         disk.createDirectories(target);
         WalSnapshot begin = snapshot(Wal.validSnapshots(disk, from));
@@ -250,9 +253,5 @@ public final class Backup {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + to, e);
         }
-    }
-
-    private static ExitException refused(String why) {
-        return new ExitException(ExitException.ERROR, why);
     }
 }

@@ -56,8 +56,7 @@ final class Check {
     private void report(String what) {
         problems.forEach(invocation.out()::println);
         if (!problems.isEmpty()) {
-            throw new ExitException(
-                    ExitException.ERROR, what + " is damaged: " + problems.size() + " problems");
+            throw new ExitException(what + " is damaged: " + problems.size() + " problems");
         }
         invocation.out().println(what + ": no problems found");
     }
@@ -65,8 +64,7 @@ final class Check {
     private void directory(Path dataDir, Path walDir) {
         Path db = dataDir.resolve("member/snap/db");
         if (!Files.exists(db)) {
-            throw new ExitException(
-                    ExitException.ERROR, "stat " + db + ": no such file or directory");
+            throw new ExitException("stat " + db + ": no such file or directory");
         }
         long applied = database(db);
         guarded(() -> snapshots(db.resolveSibling("")));

@@ -109,7 +109,7 @@ final class Defrag {
             String dataDir, String why, @org.jspecify.annotations.Nullable Exception cause) {
         String message = "Failed to defragment etcd data[" + dataDir + "] (" + why + ")";
         return cause == null
-                ? new ExitException(ExitException.ERROR, message)
+                ? new ExitException(message)
                 : new ExitException(ExitException.ERROR, message, cause);
     }
 }

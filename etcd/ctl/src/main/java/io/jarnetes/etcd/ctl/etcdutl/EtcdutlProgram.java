@@ -129,8 +129,7 @@ public final class EtcdutlProgram implements Program {
     static Path existing(String name) {
         Path path = Path.of(name);
         if (!Files.exists(path)) {
-            throw new ExitException(
-                    ExitException.ERROR, "stat " + name + ": no such file or directory");
+            throw new ExitException("stat " + name + ": no such file or directory");
         }
         return path;
     }

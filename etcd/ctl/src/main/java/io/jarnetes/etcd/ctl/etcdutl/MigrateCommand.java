@@ -117,8 +117,7 @@ final class MigrateCommand {
     private void run() {
         Path db = EtcdutlProgram.database(dataDir.toString());
         if (!Files.exists(db)) {
-            throw new ExitException(
-                    ExitException.ERROR, "stat " + db + ": no such file or directory");
+            throw new ExitException("stat " + db + ": no such file or directory");
         }
         Disk disk = Disk.real();
         try (Backend backend = Backend.open(disk, db, options, BackendOptions.defaults())) {
@@ -129,7 +128,7 @@ final class MigrateCommand {
             }
             String refusal = refusal(disk, current);
             if (refusal != null && !force) {
-                throw new ExitException(ExitException.ERROR, refusal);
+                throw new ExitException(refusal);
             }
             if (refusal != null) {
                 log.info("normal migrate failed, trying with force", "error", refusal);
@@ -151,7 +150,7 @@ final class MigrateCommand {
             log.error(
                     "failed to detect storage version. Please make sure you are using data dir"
                             + " from etcd v3.5 and older");
-            throw new ExitException(ExitException.ERROR, "missing term information");
+            throw new ExitException("missing term information");
         }
         return OLDEST;
     }

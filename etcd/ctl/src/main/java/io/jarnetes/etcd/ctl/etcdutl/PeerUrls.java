@@ -30,20 +30,20 @@ public final class PeerUrls {
         try {
             uri = new URI(word);
         } catch (URISyntaxException e) {
-            throw refused("parse \"" + word + "\": " + e.getReason());
+            throw new ExitException("parse \"" + word + "\": " + e.getReason());
         }
         String scheme = String.valueOf(uri.getScheme());
         if (scheme.equals("unix") || scheme.equals("unixs")) {
             return word;
         }
         if (!scheme.equals("http") && !scheme.equals("https")) {
-            throw refused("URL scheme must be http, https, unix, or unixs: " + word);
+            throw new ExitException("URL scheme must be http, https, unix, or unixs: " + word);
         }
         if (uri.getHost() == null || uri.getPort() < 0) {
-            throw refused("URL address does not have the form \"host:port\": " + word);
+            throw new ExitException("URL address does not have the form \"host:port\": " + word);
         }
         if (!uri.getPath().isEmpty()) {
-            throw refused("URL must not contain a path: " + word);
+            throw new ExitException("URL must not contain a path: " + word);
         }
         return word;
     }
@@ -69,7 +69,7 @@ public final class PeerUrls {
     static void verify(String name, List<String> advertised, Map<String, List<String>> cluster) {
         List<String> own = cluster.get(name);
         if (own == null) {
-            throw refused(
+            throw new ExitException(
                     "couldn't find local name \""
                             + name
                             + "\" in the initial cluster configuration");
@@ -77,7 +77,7 @@ public final class PeerUrls {
         Set<String> missing = new TreeSet<>(own);
         missing.removeAll(Set.copyOf(advertised));
         if (!missing.isEmpty()) {
-            throw refused(
+            throw new ExitException(
                     "--initial-cluster has "
                             + pairs(name, missing)
                             + " but missing from --initial-advertise-peer-urls="
@@ -91,7 +91,7 @@ public final class PeerUrls {
         Set<String> more = new TreeSet<>(advertised);
         more.removeAll(Set.copyOf(own));
         if (!more.isEmpty()) {
-            throw refused(
+            throw new ExitException(
                     "--initial-advertise-peer-urls has "
                             + String.join(",", more)
                             + " but missing from --initial-cluster="
@@ -101,7 +101,8 @@ public final class PeerUrls {
         for (List<String> urls : cluster.values()) {
             for (String url : urls) {
                 if (!all.add(url)) {
-                    throw refused("initial cluster " + text(cluster) + " has duplicate url");
+                    throw new ExitException(
+                            "initial cluster " + text(cluster) + " has duplicate url");
                 }
             }
         }
@@ -116,9 +117,5 @@ public final class PeerUrls {
                 .flatMap(e -> e.getValue().stream().map(url -> e.getKey() + "=" + url))
                 .sorted()
                 .collect(Collectors.joining(","));
-    }
-
-    private static ExitException refused(String message) {
-        return new ExitException(ExitException.ERROR, message);
     }
 }

@@ -28,23 +28,24 @@ final class SnapshotCopy {
 
     void run() {
         if (!Files.exists(plan.snapshot())) {
-            throw refused("open " + plan.snapshot() + ": no such file or directory");
+            throw new ExitException("open " + plan.snapshot() + ": no such file or directory");
         }
         try (DiskFile source = disk.open(plan.snapshot(), OpenMode.READ)) {
             long size = source.size();
             if (size < SHA_BYTES) {
-                throw refused("seek " + plan.snapshot() + ": invalid argument");
+                throw new ExitException("seek " + plan.snapshot() + ": invalid argument");
             }
             // Pages fill whole sectors, so the remaining bytes can only be the checksum.
             boolean hashed = size % SECTOR_BYTES == SHA_BYTES;
             if (!hashed && !plan.skipHashCheck()) {
-                throw refused("snapshot missing hash but --skip-hash-check=false");
+                throw new ExitException("snapshot missing hash but --skip-hash-check=false");
             }
             byte[] found = copy(source, hashed ? size - SHA_BYTES : size);
             ByteBuffer expected = ByteBuffer.allocate(SHA_BYTES);
             source.read(expected, size - SHA_BYTES);
             if (hashed && !plan.skipHashCheck() && !Arrays.equals(expected.array(), found)) {
-                throw refused("expected sha256 " + go(expected.array()) + ", got " + go(found));
+                throw new ExitException(
+                        "expected sha256 " + go(expected.array()) + ", got " + go(found));
             }
         }
     }
@@ -72,9 +73,5 @@ final class SnapshotCopy {
             text.append(text.length() > 1 ? " " : "").append(b & 0xff);
         }
         return text.append(']').toString();
-    }
-
-    private static ExitException refused(String message) {
-        return new ExitException(ExitException.ERROR, message);
     }
 }

@@ -3,11 +3,8 @@ package io.jarnetes.etcd.ctl.etcdutl;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.proto.etcdserverpb.Metadata;
-import io.jarnetes.etcd.raft.message.ConfChange;
-import io.jarnetes.etcd.raft.message.ConfChangeType;
 import io.jarnetes.etcd.raft.message.ConfState;
 import io.jarnetes.etcd.raft.message.Entry;
-import io.jarnetes.etcd.raft.message.EntryType;
 import io.jarnetes.etcd.raft.message.HardState;
 import io.jarnetes.etcd.raft.message.Snapshot;
 import io.jarnetes.etcd.raft.message.SnapshotMetadata;
@@ -111,12 +108,10 @@ final class SnapshotRestore {
         if (Files.exists(plan.dataDir())
                 && !(Files.isDirectory(plan.dataDir()) && disk.list(plan.dataDir()).isEmpty())) {
             throw new ExitException(
-                    ExitException.ERROR,
                     "data-dir \"" + plan.dataDir() + "\" not empty or could not be read");
         }
         if (plan.ownWalDir() && Files.exists(plan.walDir())) {
-            throw new ExitException(
-                    ExitException.ERROR, "wal-dir \"" + plan.walDir() + "\" exists");
+            throw new ExitException("wal-dir \"" + plan.walDir() + "\" exists");
         }
     }
 
@@ -200,17 +195,7 @@ final class SnapshotRestore {
     }
 
     private void saveLog(List<Member> members) {
-        List<Entry> entries = new ArrayList<>();
-        for (Member member : members) {
-            byte[] change =
-                    new ConfChange(
-                                    0,
-                                    ConfChangeType.ADD_NODE,
-                                    member.id(),
-                                    MemberJson.encode(member))
-                            .marshal();
-            entries.add(new Entry(EntryType.CONF_CHANGE, TERM, entries.size() + 1, change));
-        }
+        List<Entry> entries = MemberJson.firstEntries(members, TERM);
         ConfState state =
                 new ConfState(
                         members.stream().map(Member::id).toList(),

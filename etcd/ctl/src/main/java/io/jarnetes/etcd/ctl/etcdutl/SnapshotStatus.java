@@ -44,7 +44,6 @@ record SnapshotStatus(int hash, long revision, long totalKey, long totalSize, St
             List<String> problems = db.check();
             if (!problems.isEmpty()) {
                 throw new ExitException(
-                        ExitException.ERROR,
                         "snapshot file integrity check failed. "
                                 + problems.size()
                                 + " errors found.\n"
@@ -57,9 +56,7 @@ record SnapshotStatus(int hash, long revision, long totalKey, long totalSize, St
     /** The main revision in a key of the bucket {@code key}. */
     static long revision(byte[] key) {
         if (key.length < REVISION_BYTES) {
-            throw new ExitException(
-                    ExitException.ERROR,
-                    "cannot parse revision key: it has " + key.length + " bytes");
+            throw new ExitException("cannot parse revision key: it has " + key.length + " bytes");
         }
         return ByteBuffer.wrap(key).getLong();
     }
@@ -83,7 +80,6 @@ record SnapshotStatus(int hash, long revision, long totalKey, long totalSize, St
                 Bucket bucket = tx.bucket(name);
                 if (bucket == null) {
                     throw new ExitException(
-                            ExitException.ERROR,
                             "nil bucket: \"" + new String(name, StandardCharsets.UTF_8) + "\"");
                 }
                 crc.update(name);

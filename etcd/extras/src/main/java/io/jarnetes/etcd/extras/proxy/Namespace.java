@@ -2,6 +2,7 @@ package io.jarnetes.etcd.extras.proxy;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
+import io.jarnetes.etcd.client.kv.Keys;
 import io.jarnetes.etcd.proto.etcdserverpb.Compare;
 import io.jarnetes.etcd.proto.etcdserverpb.DeleteRangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.DeleteRangeResponse;
@@ -49,14 +50,7 @@ final class Namespace {
 
     /** The first key after all keys with this prefix. */
     static ByteString after(ByteString prefix) {
-        byte[] bytes = prefix.toByteArray();
-        for (int i = bytes.length - 1; i >= 0; i--) {
-            if (bytes[i] != (byte) 0xff) {
-                bytes[i]++;
-                return ByteString.copyFrom(bytes, 0, i + 1);
-            }
-        }
-        return ZERO;
+        return ByteString.copyFrom(Keys.prefixEnd(prefix.toByteArray()));
     }
 
     /** Refuses an empty key, which is invalid but would become valid with the prefix. */

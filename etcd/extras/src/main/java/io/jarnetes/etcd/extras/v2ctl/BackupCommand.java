@@ -48,9 +48,7 @@ final class BackupCommand implements Command {
 
     private static Path required(String name, @Nullable Flag<String> flag) {
         return path(flag)
-                .orElseThrow(() ->
-                        new ExitException(
-                                ExitException.ERROR, "backup needs --" + name + " with a folder"));
+                .orElseThrow(() -> new ExitException("backup needs --" + name + " with a folder"));
     }
 
     private static Optional<Path> path(@Nullable Flag<String> flag) {

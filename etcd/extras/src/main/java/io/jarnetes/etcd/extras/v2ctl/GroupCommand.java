@@ -65,20 +65,16 @@ abstract class GroupCommand implements Command {
 
     abstract void run(V2Commands tool, String what, List<String> words);
 
-    static ExitException refused(String message) {
-        return new ExitException(ExitException.ERROR, message);
-    }
-
     static void requireNone(List<String> words) {
         if (!words.isEmpty()) {
-            throw refused("No arguments accepted");
+            throw new ExitException("No arguments accepted");
         }
     }
 
     /** The only argument; fails unless there is exactly one. */
     static String only(List<String> words, String complaint) {
         if (words.size() != 1) {
-            throw refused(complaint);
+            throw new ExitException(complaint);
         }
         return words.getFirst();
     }
@@ -91,7 +87,7 @@ abstract class GroupCommand implements Command {
     static Map<?, ?> accepted(WholeResponse response, Integer... statuses) {
         Map<?, ?> fields = fields(response);
         if (!List.of(statuses).contains(response.status())) {
-            throw refused(
+            throw new ExitException(
                     fields.get("message") instanceof String message
                             ? message
                             : "unexpected status code " + response.status());

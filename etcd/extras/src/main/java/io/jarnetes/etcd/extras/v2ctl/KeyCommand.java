@@ -151,7 +151,7 @@ final class KeyCommand implements Command {
         Answer answer = read(tool, key);
         Node node = answer.node();
         if (node != null && node.isDirectory()) {
-            throw new ExitException(ExitException.ERROR, node.key() + ": is a directory");
+            throw new ExitException(node.key() + ": is a directory");
         }
         answer.print(tool.out(), tool.format());
     }

@@ -90,7 +90,7 @@ final class MemberCommand extends GroupCommand {
 
     private static void add(V2Commands tool, List<String> words) {
         if (words.size() != 2) {
-            throw refused("Provide a name and a single member peerURL");
+            throw new ExitException("Provide a name and a single member peerURL");
         }
         String name = words.getFirst();
         String body = body(words.subList(1, 2));
@@ -129,11 +129,12 @@ final class MemberCommand extends GroupCommand {
             }
         }
         if (members.stream().noneMatch(member -> member.id().equals(id))) {
-            throw refused("Couldn't find a member in the cluster with an ID of " + id + ".");
+            throw new ExitException(
+                    "Couldn't find a member in the cluster with an ID of " + id + ".");
         }
         WholeResponse response = client.send("DELETE", PATH + "/" + id, "");
         if (response.status() != NO_CONTENT && response.status() != GONE) {
-            throw refused(
+            throw new ExitException(
                     "Received an error trying to remove member "
                             + id
                             + ": unexpected status code "
@@ -144,7 +145,7 @@ final class MemberCommand extends GroupCommand {
 
     private static void update(V2Commands tool, List<String> words) {
         if (words.size() != 2) {
-            throw refused(
+            throw new ExitException(
                     "Provide an ID and a list of comma separated peerURL (0xabcd"
                             + " http://example.com,http://example1.com)");
         }

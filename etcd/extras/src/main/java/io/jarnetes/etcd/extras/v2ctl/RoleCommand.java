@@ -2,6 +2,7 @@ package io.jarnetes.etcd.extras.v2ctl;
 
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
+import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.text.Json;
 import io.jarnetes.net.client.WholeResponse;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ final class RoleCommand extends GroupCommand {
             requireNone(words);
             WholeResponse response = tool.api().get(PATH);
             if (response.status() != OK) {
-                throw refused("unexpected status code " + response.status());
+                throw new ExitException("unexpected status code " + response.status());
             }
             texts(accepted(response, OK).get("roles"), "role").forEach(tool.out()::println);
             return;
@@ -58,7 +59,7 @@ final class RoleCommand extends GroupCommand {
         switch (what) {
             case "add" -> {
                 if (tool.api().get(at).status() == OK) {
-                    throw refused("Role " + role + " already exists");
+                    throw new ExitException("Role " + role + " already exists");
                 }
                 accepted(tool.api().send("PUT", at, Json.of(Map.of("role", role))), OK, CREATED);
                 tool.out().println("Role " + role + " created");
@@ -97,16 +98,16 @@ final class RoleCommand extends GroupCommand {
     private Map<String, Object> rights() {
         String to = Objects.requireNonNull(path).get();
         if (to.isEmpty()) {
-            throw refused("No path specified; please use `--path`");
+            throw new ExitException("No path specified; please use `--path`");
         }
         if (!to.startsWith("/")) {
-            throw refused("Not canonical path; please use `--path=/" + to + "`");
+            throw new ExitException("Not canonical path; please use `--path=/" + to + "`");
         }
         boolean read = access.get(0).get();
         boolean write = access.get(1).get();
         boolean both = access.get(2).get() || access.get(3).get();
         if ((read ? 1 : 0) + (write ? 1 : 0) + (both ? 1 : 0) != 1) {
-            throw refused("Please specify exactly one of --read, --write or --readwrite");
+            throw new ExitException("Please specify exactly one of --read, --write or --readwrite");
         }
         Map<String, Object> rights = new LinkedHashMap<>();
         rights.put("read", read || both ? List.of(to) : List.of());

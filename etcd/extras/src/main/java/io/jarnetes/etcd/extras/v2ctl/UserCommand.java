@@ -3,6 +3,7 @@ package io.jarnetes.etcd.extras.v2ctl;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.etcd.ctl.client.ClientConfig.Login;
+import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.text.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +48,7 @@ final class UserCommand extends GroupCommand {
         List<String> named = Objects.requireNonNull(roles).get();
         boolean changesRoles = what.equals("grant") || what.equals("revoke");
         if (changesRoles && named.isEmpty()) {
-            throw refused("No roles specified; please use `--roles`");
+            throw new ExitException("No roles specified; please use `--roles`");
         }
         String user = only(words, "Please provide a username");
         switch (what) {

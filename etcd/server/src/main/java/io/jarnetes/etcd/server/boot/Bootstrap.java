@@ -3,10 +3,7 @@ package io.jarnetes.etcd.server.boot;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.proto.etcdserverpb.Metadata;
 import io.jarnetes.etcd.raft.log.MemoryStorage;
-import io.jarnetes.etcd.raft.message.ConfChange;
-import io.jarnetes.etcd.raft.message.ConfChangeType;
 import io.jarnetes.etcd.raft.message.Entry;
-import io.jarnetes.etcd.raft.message.EntryType;
 import io.jarnetes.etcd.raft.message.HardState;
 import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.server.apply.Stores;
@@ -125,17 +122,7 @@ public final class Bootstrap {
         Snapshotter snapshotter = snapshotter();
         Backend backend = openBackend();
         Wal wal = createWal(self.id(), clusterId);
-        List<Entry> entries = new ArrayList<>();
-        for (Member member : members) {
-            byte[] change =
-                    new ConfChange(
-                                    0,
-                                    ConfChangeType.ADD_NODE,
-                                    member.id(),
-                                    MemberJson.encode(member))
-                            .marshal();
-            entries.add(new Entry(EntryType.CONF_CHANGE, 1, entries.size() + 1, change));
-        }
+        List<Entry> entries = MemberJson.firstEntries(members, 1);
         HardState state = new HardState(1, 0, entries.size());
         wal.save(state, entries);
         MemoryStorage storage = new MemoryStorage();

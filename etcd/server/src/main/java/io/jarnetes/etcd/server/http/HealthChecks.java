@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.http;
 
+import io.jarnetes.base.Futures;
 import io.jarnetes.base.metrics.Metrics.Counter;
 import io.jarnetes.base.metrics.Metrics.Family;
 import io.jarnetes.base.metrics.Metrics.Gauge;
@@ -16,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -97,11 +97,7 @@ final class HealthChecks {
     }
 
     private static String message(Throwable failure) {
-        Throwable cause = failure;
-        while (cause instanceof CompletionException && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return String.valueOf(cause.getMessage());
+        return String.valueOf(Futures.cause(failure).getMessage());
     }
 
     // /health

@@ -3,6 +3,7 @@ package io.jarnetes.etcd.server.tasks;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.jarnetes.base.Futures;
 import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseCheckpoint;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseCheckpointRequest;
@@ -25,7 +26,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Renews leases and reports their remaining time. Only the leader knows that time, so other members
@@ -184,7 +184,7 @@ public final class Leases {
             if (failure == null) {
                 future.complete(value);
             } else if (isFinal(failure) || member.isStopped()) {
-                future.completeExceptionally(cause(failure));
+                future.completeExceptionally(Futures.cause(failure));
             } else if (System.nanoTime() - deadline >= 0) {
                 boolean leaderless = isError(failure, ServerError.NO_LEADER);
                 future.completeExceptionally(
@@ -210,21 +210,13 @@ public final class Leases {
     }
 
     private static boolean isFinal(Throwable failure) {
-        return (cause(failure) instanceof LeaseException e
+        return (Futures.cause(failure) instanceof LeaseException e
                         && e.code() != LeaseException.Code.NOT_PRIMARY)
                 || isError(failure, ServerError.LEASE_NOT_FOUND)
                 || isError(failure, ServerError.STOPPED);
     }
 
     private static boolean isError(Throwable failure, ServerError error) {
-        return cause(failure) instanceof ServerException e && e.error() == error;
-    }
-
-    private static Throwable cause(Throwable failure) {
-        @Nullable Throwable cause = failure;
-        while (cause instanceof CompletionException && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return cause == null ? failure : cause;
+        return Futures.cause(failure) instanceof ServerException e && e.error() == error;
     }
 }

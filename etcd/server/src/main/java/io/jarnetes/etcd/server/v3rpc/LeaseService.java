@@ -1,6 +1,7 @@
 package io.jarnetes.etcd.server.v3rpc;
 
 import io.grpc.stub.StreamObserver;
+import io.jarnetes.base.Futures;
 import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseGrantRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseGrantResponse;
@@ -129,10 +130,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     }
 
     private static boolean isNotFound(Throwable failure) {
-        Throwable cause = failure;
-        while (cause instanceof CompletionException && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
+        Throwable cause = Futures.cause(failure);
         return (cause instanceof LeaseException e && e.code() == LeaseException.Code.NOT_FOUND)
                 || (cause instanceof ServerException s && s.error() == ServerError.LEASE_NOT_FOUND);
     }

@@ -1,5 +1,9 @@
 package io.jarnetes.etcd.storage.membership;
 
+import io.jarnetes.etcd.raft.message.ConfChange;
+import io.jarnetes.etcd.raft.message.ConfChangeType;
+import io.jarnetes.etcd.raft.message.Entry;
+import io.jarnetes.etcd.raft.message.EntryType;
 import io.jarnetes.text.JsonQuote;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -22,6 +26,18 @@ public final class MemberJson {
     /** The context of a conf change that adds or promotes a member: the member and isPromote. */
     public static byte[] encodeContext(Member member, boolean promote) {
         return bytes(fields(member).append(",\"isPromote\":").append(promote).append('}'));
+    }
+
+    /** The first entries of a new cluster's log: one conf change for each member. */
+    public static List<Entry> firstEntries(List<Member> members, long term) {
+        List<Entry> entries = new ArrayList<>();
+        for (Member member : members) {
+            byte[] change =
+                    new ConfChange(0, ConfChangeType.ADD_NODE, member.id(), encode(member))
+                            .marshal();
+            entries.add(new Entry(EntryType.CONF_CHANGE, term, entries.size() + 1, change));
+        }
+        return entries;
     }
 
     private static byte[] bytes(StringBuilder text) {

@@ -156,7 +156,7 @@ public final class EndpointCommands {
                                             session.deadline()));
             session.show(new EndpointReplies.Hashes(all.answers(), tool.at35()));
             if (!all.failed().isEmpty()) {
-                throw new ExitException(ExitException.ERROR, all.failed());
+                throw new ExitException(all.failed());
             }
         });
     }
@@ -178,7 +178,7 @@ public final class EndpointCommands {
                     checks.stream().map(CompletableFuture::join).toList();
             session.show(new EndpointReplies.Healths(all));
             if (all.stream().anyMatch(one -> !one.error().isEmpty())) {
-                throw new ExitException(ExitException.ERROR, "unhealthy cluster");
+                throw new ExitException("unhealthy cluster");
             }
         });
     }

@@ -68,7 +68,7 @@ public final class ElectCommand {
             session.show(new KeyReplies.Got(turn.get(), false));
             signals.await();
             if (turn.isLost()) {
-                throw new ExitException(ExitException.ERROR, "elect: session expired");
+                throw new ExitException("elect: session expired");
             }
             turn.leave();
         }

@@ -59,12 +59,12 @@ public final class LockCommand {
         }
         RangeResponse own = turn.get();
         if (own.getKvsCount() == 0) {
-            throw new ExitException(ExitException.ERROR, "lock lost on init");
+            throw new ExitException("lock lost on init");
         }
         session.show(new KeyReplies.Got(own, false));
         signals.await();
         if (turn.isLost()) {
-            throw new ExitException(ExitException.ERROR, "session expired");
+            throw new ExitException("session expired");
         }
         turn.leave();
     }

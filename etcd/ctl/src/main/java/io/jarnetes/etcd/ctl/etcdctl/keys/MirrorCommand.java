@@ -222,7 +222,6 @@ public final class MirrorCommand {
                 WatchResponse response = watch.next();
                 if (response.getCanceled()) {
                     throw new ExitException(
-                            ExitException.ERROR,
                             "etcdserver: mvcc: required revision has been compacted");
                 }
                 List<RequestOp> changes = new ArrayList<>();

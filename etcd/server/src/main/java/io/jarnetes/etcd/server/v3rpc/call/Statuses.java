@@ -2,6 +2,7 @@ package io.jarnetes.etcd.server.v3rpc.call;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.jarnetes.base.Futures;
 import io.jarnetes.etcd.server.apply.ServerError;
 import io.jarnetes.etcd.server.apply.ServerException;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
@@ -9,7 +10,6 @@ import io.jarnetes.etcd.storage.auth.AuthException;
 import io.jarnetes.etcd.storage.lease.LeaseException;
 import io.jarnetes.etcd.storage.membership.MembershipException;
 import io.jarnetes.etcd.storage.mvcc.kv.MvccException;
-import java.util.concurrent.CompletionException;
 
 /** Translates failures to the gRPC statuses of upstream's rpctypes. */
 public final class Statuses {
@@ -20,10 +20,7 @@ public final class Statuses {
     }
 
     public StatusRuntimeException of(Throwable failure) {
-        Throwable cause = failure;
-        while (cause instanceof CompletionException && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
+        Throwable cause = Futures.cause(failure);
         return switch (cause) {
             case StatusRuntimeException status -> status;
             case ServerException e -> status(e.error());
