@@ -1,5 +1,6 @@
 package io.jarnetes.scheduler;
 
+import io.jarnetes.base.GoPlatform;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.flags.Flag;
@@ -78,7 +79,7 @@ public final class KubeScheduler implements Program {
                 config.firstBackoff(),
                 config.lastBackoff(),
                 longest,
-                ComponentFlags.hostName());
+                GoPlatform.hostName());
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.network;
 
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.net.Urls;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -48,6 +49,6 @@ public final class Hosts {
     }
 
     public static String url(String scheme, String host, int port) {
-        return scheme + "://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        return scheme + "://" + Urls.hostPort(host, port);
     }
 }

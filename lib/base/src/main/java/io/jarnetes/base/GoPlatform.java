@@ -1,5 +1,7 @@
 package io.jarnetes.base;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.Locale;
 
 /** The platform by Go's names, which upstream's programs print and scripts look for. */
@@ -21,5 +23,14 @@ public final class GoPlatform {
                     default -> machine;
                 };
         return os + "/" + arch;
+    }
+
+    /** The name of this machine; localhost if it doesn't resolve. */
+    public static String hostName() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException e) {
+            return "localhost";
+        }
     }
 }

@@ -84,6 +84,11 @@ public final class GoStrconv {
         }
     }
 
+    /** Go's text for what a function such as {@code Atoi} can't read as a number. */
+    public static String syntaxError(String function, String text) {
+        return message(function, text, SYNTAX);
+    }
+
     private static long signed(String function, String shown, String number, int radix) {
         if (!isDigits(number, signLength(number), radix)) {
             throw error(function, shown, SYNTAX);
@@ -110,7 +115,10 @@ public final class GoStrconv {
     }
 
     private static NumberFormatException error(String function, String text, String why) {
-        return new NumberFormatException(
-                "strconv." + function + ": parsing " + GoQuote.of(text) + ": " + why);
+        return new NumberFormatException(message(function, text, why));
+    }
+
+    private static String message(String function, String text, String why) {
+        return "strconv." + function + ": parsing " + GoQuote.of(text) + ": " + why;
     }
 }

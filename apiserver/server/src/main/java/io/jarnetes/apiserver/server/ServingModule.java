@@ -24,13 +24,12 @@ import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.printers.Tables;
 import io.jarnetes.apiserver.server.routes.NonResourcePaths;
 import io.jarnetes.apiserver.server.routes.PublicAddress;
+import io.jarnetes.base.GoPlatform;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.base.metrics.ProcessMetrics;
 import io.jarnetes.base.tls.Tls;
 import jakarta.inject.Singleton;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.Clock;
 import java.time.InstantSource;
 import java.util.List;
@@ -173,16 +172,8 @@ interface ServingModule {
                 ranges,
                 ServiceRange.firstAddress(ranges.getFirst()),
                 network.kubernetesNodePort(),
-                hostName(),
+                GoPlatform.hostName(),
                 files.published(config.authentication().frontProxy()),
                 flowChanges);
-    }
-
-    private static String hostName() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            return "localhost";
-        }
     }
 }

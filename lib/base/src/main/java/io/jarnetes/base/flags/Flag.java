@@ -1,7 +1,9 @@
 package io.jarnetes.base.flags;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One flag of a {@link Flags} set.
@@ -46,6 +48,11 @@ public final class Flag<T> {
     /** The value given, or the default. */
     public T get() {
         return value;
+    }
+
+    /** The file that a flag names; null if its value is empty. */
+    public static @Nullable Path path(Flag<String> flag) {
+        return flag.get().isEmpty() ? null : Path.of(flag.get());
     }
 
     /** Whether the command line (or the environment, or a file) gave it. */

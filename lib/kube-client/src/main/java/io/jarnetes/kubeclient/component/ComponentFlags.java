@@ -1,5 +1,6 @@
 package io.jarnetes.kubeclient.component;
 
+import io.jarnetes.base.GoPlatform;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.FlagUsage;
@@ -12,8 +13,6 @@ import io.jarnetes.text.flags.FlagException;
 import io.jarnetes.text.flags.FlagSyntax;
 import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -366,7 +365,9 @@ public final class ComponentFlags {
         return new LeaderElector.Settings(
                 pick(lockNamespace, overrides.get("resourceNamespace")),
                 pick(lockName, overrides.get("resourceName")),
-                identity.get().isEmpty() ? hostName() + "_" + UUID.randomUUID() : identity.get(),
+                identity.get().isEmpty()
+                        ? GoPlatform.hostName() + "_" + UUID.randomUUID()
+                        : identity.get(),
                 pickDuration(leaseDuration, overrides.get("leaseDuration")),
                 pickDuration(renewDeadline, overrides.get("renewDeadline")),
                 pickDuration(retryPeriod, overrides.get("retryPeriod")));
@@ -380,13 +381,5 @@ public final class ComponentFlags {
 
     private static String pick(Flag<String> flag, @Nullable String other) {
         return flag.changed() || other == null || other.isEmpty() ? flag.get() : other;
-    }
-
-    public static String hostName() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            return "localhost";
-        }
     }
 }

@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** {@code kube-apiserver}'s flags, and the configuration that they make. */
 public final class ApiServerFlags {
@@ -195,7 +194,7 @@ public final class ApiServerFlags {
                         onlyPlugins.changed()
                                 ? AdmissionPlugins.without(onlyPlugins.get())
                                 : disablePlugins.get(),
-                        path(pluginConfiguration),
+                        Flag.path(pluginConfiguration),
                         notReady.get(),
                         unreachable.get()),
                 new ApiServerConfig.Network(
@@ -297,9 +296,9 @@ public final class ApiServerFlags {
                 securePort.get(),
                 advertiseAddress.get().isEmpty() ? null : address(advertiseAddress),
                 externalHostname.get(),
-                path(tlsCertFile),
-                path(tlsKeyFile),
-                path(certDir),
+                Flag.path(tlsCertFile),
+                Flag.path(tlsKeyFile),
+                Flag.path(certDir),
                 tls.named(),
                 new ApiServerConfig.Protocols(
                         tls.protocol(),
@@ -315,16 +314,12 @@ public final class ApiServerFlags {
         return new ApiServerConfig.Tokens(
                 issuers.get(),
                 keys.stream().map(Path::of).toList(),
-                path(signingKey),
+                Flag.path(signingKey),
                 audiences.get().isEmpty() ? List.of(issuers.get().getFirst()) : audiences.get(),
                 jwksUri.get(),
                 lookup.get(),
                 maxExpiration.get(),
                 extendExpiration.get());
-    }
-
-    private static @Nullable Path path(Flag<String> flag) {
-        return flag.get().isEmpty() ? null : Path.of(flag.get());
     }
 
     private static InetAddress address(Flag<String> flag) {

@@ -3,7 +3,6 @@ package io.jarnetes.apiserver.server.options;
 import io.jarnetes.apiserver.server.audit.BufferedSink;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -167,7 +166,7 @@ final class AuditFlags {
 
     ApiServerConfig.Audit config() {
         return new ApiServerConfig.Audit(
-                policy.get().isEmpty() ? null : Path.of(policy.get()),
+                Flag.path(policy),
                 path.get(),
                 format.get().equals("legacy"),
                 (long) maxMegabytes.get() * MEGABYTE,
@@ -175,7 +174,7 @@ final class AuditFlags {
                 Duration.ofDays(maxDays.get()),
                 compress.get(),
                 toLog.config(),
-                webhook.get().isEmpty() ? null : Path.of(webhook.get()),
+                Flag.path(webhook),
                 backoff.get(),
                 toWebhook.config());
     }

@@ -10,7 +10,6 @@ import io.jarnetes.text.pem.Pem;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The flags of {@code kube-apiserver} for authentication; errors are upstream's. */
 final class AuthenticationFlags {
@@ -127,21 +126,21 @@ final class AuthenticationFlags {
      */
     ApiServerConfig.AuthenticationFiles config(boolean alwaysAllow) {
         return new ApiServerConfig.AuthenticationFiles(
-                path(clientCa),
-                path(frontProxyCa),
+                Flag.path(clientCa),
+                Flag.path(frontProxyCa),
                 new FrontProxyAuthenticator.Settings(
                         frontProxyNames.get(),
                         frontProxyUsers.get(),
                         frontProxyUids.get(),
                         frontProxyGroups.get(),
                         frontProxyExtra.get()),
-                path(proxyCertificate),
-                path(proxyKey),
-                path(tokenFile),
+                Flag.path(proxyCertificate),
+                Flag.path(proxyKey),
+                Flag.path(tokenFile),
                 bootstrapTokens.get(),
                 anonymousAuth.get() && !alwaysAllow,
                 anonymousAuth.changed(),
-                path(config),
+                Flag.path(config),
                 issuer.get().isEmpty() ? List.of() : List.of(oidc()),
                 issuer.get().isEmpty() ? JwtTokens.ALGORITHMS : algorithms.get(),
                 webhook.get().isEmpty()
@@ -178,9 +177,5 @@ final class AuthenticationFlags {
                 nothing,
                 List.of(),
                 List.of());
-    }
-
-    private static @Nullable Path path(Flag<String> flag) {
-        return flag.get().isEmpty() ? null : Path.of(flag.get());
     }
 }

@@ -88,7 +88,7 @@ final class AuthorizationFlags {
 
     ApiServerConfig.Authorization config() {
         return new ApiServerConfig.Authorization(
-                config.get().isEmpty() ? null : Path.of(config.get()),
+                Flag.path(config),
                 AuthorizerFile.of(
                         modes(),
                         webhook.get().isEmpty()
@@ -98,6 +98,6 @@ final class AuthorizationFlags {
                                         webhookVersion.get(),
                                         authorizedTtl.get(),
                                         unauthorizedTtl.get())),
-                policyFile.get().isEmpty() ? null : Path.of(policyFile.get()));
+                Flag.path(policyFile));
     }
 }

@@ -2,10 +2,8 @@ package io.jarnetes.apiserver.server.options;
 
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The flags of {@code kube-apiserver} that say where and how objects are stored. */
 final class EtcdFlags {
@@ -85,12 +83,12 @@ final class EtcdFlags {
     ApiServerConfig.Etcd config() {
         return new ApiServerConfig.Etcd(
                 servers.get(),
-                path(authorities),
-                path(certificate),
-                path(key),
+                Flag.path(authorities),
+                Flag.path(certificate),
+                Flag.path(key),
                 prefix.get(),
                 mediaType.get(),
-                path(encryption),
+                Flag.path(encryption),
                 encryptionReload.get(),
                 eventTtl.get(),
                 Duration.ofSeconds(leaseReuseSeconds.get()),
@@ -107,9 +105,5 @@ final class EtcdFlags {
                 text.substring(0, slash),
                 text.substring(slash + 1, hash),
                 List.of(text.substring(hash + 1).split(";")));
-    }
-
-    private static @Nullable Path path(Flag<String> flag) {
-        return flag.get().isEmpty() ? null : Path.of(flag.get());
     }
 }

@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.patch;
 
 import io.jarnetes.apiserver.server.patch.PatchException.Kind;
-import io.jarnetes.text.GoQuote;
+import io.jarnetes.text.GoStrconv;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -274,9 +274,8 @@ public final class JsonPatch {
                     where,
                     "value was not a proper array index: '"
                             + last
-                            + "': strconv.Atoi: parsing "
-                            + GoQuote.of(last)
-                            + ": invalid syntax");
+                            + "': "
+                            + GoStrconv.syntaxError("Atoi", last));
         }
         int from = index < 0 ? index + array.size() + 1 : index;
         if (from < 0 || from > array.size()) {

@@ -1,5 +1,7 @@
 package io.jarnetes.etcd.extras.proxy;
 
+import io.jarnetes.net.Urls;
+
 /**
  * An address at which a member serves clients.
  *
@@ -28,7 +30,7 @@ public record Backend(String host, int port, boolean secure, int priority, int w
     }
 
     String address() {
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        return Urls.hostPort(host, port);
     }
 
     @Override

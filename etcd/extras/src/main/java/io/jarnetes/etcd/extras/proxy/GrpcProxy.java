@@ -6,6 +6,7 @@ import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
 import io.grpc.stub.ServerCalls;
+import io.jarnetes.base.GoPlatform;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.ClusterGrpc;
@@ -151,7 +152,7 @@ final class GrpcProxy implements AutoCloseable {
     private void list(io.grpc.stub.StreamObserver<MemberListResponse> client) {
         Member self =
                 Member.newBuilder()
-                        .setName(Registration.hostName())
+                        .setName(GoPlatform.hostName())
                         .addClientURLs(advertised)
                         .build();
         if (registration == null) {

@@ -74,10 +74,6 @@ final class ProxyTls {
         return members().isGiven();
     }
 
-    private static @Nullable Path path(Flag<String> flag) {
-        return flag.get().isEmpty() ? null : Path.of(flag.get());
-    }
-
     private static void requirePair(Flag<String> one, Flag<String> other) {
         if (one.get().isEmpty() != other.get().isEmpty()) {
             throw new BootException(
@@ -104,13 +100,13 @@ final class ProxyTls {
         }
         EtcdConfig.Tls files =
                 new EtcdConfig.Tls(
-                        path(servedCert),
-                        path(servedKey),
-                        path(clientsCa),
+                        Flag.path(servedCert),
+                        Flag.path(servedKey),
+                        Flag.path(clientsCa),
                         !clientsCa.get().isEmpty(),
                         auto.get(),
                         null,
-                        new EtcdConfig.Admission(path(revoked), List.of(), List.of(), false),
+                        new EtcdConfig.Admission(Flag.path(revoked), List.of(), List.of(), false),
                         ServedVersions.protocol(min.get(), max.get(), suites.get()));
         return new TlsContexts(
                         files,

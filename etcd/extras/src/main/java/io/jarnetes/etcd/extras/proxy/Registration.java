@@ -2,6 +2,7 @@ package io.jarnetes.etcd.extras.proxy;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
+import io.jarnetes.base.GoPlatform;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseGrantRequest;
@@ -16,8 +17,6 @@ import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
 import io.jarnetes.text.JsonQuote;
 import io.netty.channel.EventLoopGroup;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -62,14 +61,6 @@ final class Registration implements AutoCloseable {
         this.address = address;
         this.ttlSeconds = ttlSeconds;
         this.log = log;
-    }
-
-    static String hostName() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            return "localhost";
-        }
     }
 
     /** The single response of a call, as a future. */
@@ -118,7 +109,7 @@ final class Registration implements AutoCloseable {
 
     private CompletableFuture<Object> put() {
         StringBuilder name = new StringBuilder("{\"name\":");
-        JsonQuote.append(name, hostName());
+        JsonQuote.append(name, GoPlatform.hostName());
         StringBuilder value = new StringBuilder("{\"Op\":0,\"Addr\":");
         JsonQuote.append(value, address);
         JsonQuote.append(value.append(",\"Metadata\":"), name.append('}').toString());

@@ -72,7 +72,7 @@ final class ConfigFromFlags {
         return new EtcdConfig(
                 name,
                 Path.of(dataDir),
-                f.walDir.get().isEmpty() ? null : Path.of(f.walDir.get()),
+                Flag.path(f.walDir),
                 new EtcdConfig.Urls(
                         listened(f.listenPeer),
                         listenClient,

@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.server.cel.values.TypeValue;
 import io.jarnetes.apiserver.server.cel.values.Types;
 import io.jarnetes.apiserver.server.cel.values.Uint;
 import io.jarnetes.text.GoQuote;
+import io.jarnetes.text.GoStrconv;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,10 +70,8 @@ final class Formatting {
             return Integer.parseInt(digits);
         } catch (NumberFormatException e) {
             throw new EvaluationException(
-                    "error while parsing precision: error while converting precision to integer:"
-                            + " strconv.Atoi: parsing "
-                            + GoQuote.of(digits)
-                            + ": invalid syntax");
+                    "error while parsing precision: error while converting precision to integer: "
+                            + GoStrconv.syntaxError("Atoi", digits));
         }
     }
 

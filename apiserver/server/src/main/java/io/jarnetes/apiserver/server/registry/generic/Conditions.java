@@ -5,7 +5,7 @@ import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.DeleteOptions;
 import io.jarnetes.apiserver.server.tree.Meta;
-import io.jarnetes.text.GoQuote;
+import io.jarnetes.text.GoStrconv;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -71,9 +71,7 @@ final class Conditions {
             Meta.of(object).put("resourceVersion", current);
         } else if (!version.equals(current)) {
             if (!version.chars().allMatch(Character::isDigit)) {
-                String why =
-                        "strconv.ParseUint: parsing " + GoQuote.of(version) + ": invalid syntax";
-                throw ApiException.unclassified(why);
+                throw ApiException.unclassified(GoStrconv.syntaxError("ParseUint", version));
             }
             throw ApiException.conflict(info.resource(), name, ApiException.OBJECT_MODIFIED);
         }

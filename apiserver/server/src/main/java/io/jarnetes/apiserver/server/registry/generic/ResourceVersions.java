@@ -5,6 +5,7 @@ import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.storage.Lister;
 import io.jarnetes.text.GoQuote;
+import io.jarnetes.text.GoStrconv;
 import java.util.List;
 
 /**
@@ -41,9 +42,8 @@ final class ResourceVersions {
     private static String unreadable(String text) {
         return "resourceVersion: Invalid value: "
                 + GoQuote.of(text)
-                + ": strconv.ParseUint: parsing "
-                + GoQuote.of(text)
-                + ": invalid syntax";
+                + ": "
+                + GoStrconv.syntaxError("ParseUint", text);
     }
 
     static Lister.Query query(ListOptions options) {
