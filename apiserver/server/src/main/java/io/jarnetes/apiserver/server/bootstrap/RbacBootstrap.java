@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.bootstrap;
 
+import io.jarnetes.apiserver.server.informers.Informer;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.DeleteOptions;
 import io.jarnetes.apiserver.server.registry.RequestContext;
@@ -49,7 +50,7 @@ final class RbacBootstrap {
         Map<String, ObjectNode> existing = seeder.existing(GROUP, resource);
         List<Runnable> writes = new ArrayList<>();
         for (ObjectNode object : wanted) {
-            ObjectNode found = existing.get(Seeder.key(object));
+            ObjectNode found = existing.get(Informer.key(object));
             if (found == null) {
                 writes.add(() -> seeder.create(GROUP, resource, object));
             } else if (!protectedFromUpdate(found)) {

@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.bootstrap;
 
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.informers.Informer;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.registry.Registry;
@@ -58,7 +59,7 @@ final class Seeder {
                     switch (event) {
                         case WatchEvent.Change change -> {
                             ObjectNode object = change.object().tree();
-                            found.put(key(object), object);
+                            found.put(Informer.key(object), object);
                         }
                         case WatchEvent.Bookmark end -> {
                             return found;
@@ -72,11 +73,6 @@ final class Seeder {
             throw new StorageException(
                     StorageException.Kind.TIMEOUT, "interrupted while reading " + resource, e);
         }
-    }
-
-    static String key(ObjectNode object) {
-        String namespace = Trees.namespace(object);
-        return namespace.isEmpty() ? Trees.name(object) : namespace + "/" + Trees.name(object);
     }
 
     Optional<ObjectNode> get(String group, String resource, String namespace, String name) {
@@ -116,7 +112,7 @@ final class Seeder {
         Map<String, ObjectNode> found = existing(group, resource);
         List<Runnable> writes = new ArrayList<>();
         for (ObjectNode object : objects) {
-            if (!found.containsKey(key(object))) {
+            if (!found.containsKey(Informer.key(object))) {
                 writes.add(() -> create(group, resource, object));
             }
         }

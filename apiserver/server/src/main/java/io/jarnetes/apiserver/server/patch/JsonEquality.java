@@ -3,10 +3,10 @@ package io.jarnetes.apiserver.server.patch;
 import tools.jackson.databind.JsonNode;
 
 /** Equality of trees by value: 1 is 1, whatever kind of number node holds it. */
-final class JsonEquality {
+public final class JsonEquality {
     private JsonEquality() {}
 
-    static boolean equal(JsonNode a, JsonNode b) {
+    public static boolean equal(JsonNode a, JsonNode b) {
         return a.equals(JsonEquality::compare, b);
     }
 

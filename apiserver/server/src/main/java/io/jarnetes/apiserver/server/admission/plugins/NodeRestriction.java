@@ -55,7 +55,7 @@ final class NodeRestriction implements AdmissionPlugin {
             case "persistentvolumeclaims" -> claim(node, attributes);
             case "serviceaccounts" -> token(node, attributes);
             case "leases.coordination.k8s.io" -> lease(node, attributes);
-            case "csinodes.storage.k8s.io" -> csiNode(node, attributes);
+            case "csinodes.storage.k8s.io" -> requireOwnName("CSINode", node, attributes);
             case "resourceslices.resource.k8s.io" -> resourceSlice(node, attributes);
             default -> {
                 // The authorizer has decided.
@@ -314,18 +314,10 @@ final class NodeRestriction implements AdmissionPlugin {
                     attributes,
                     "can only access leases in the \"kube-node-lease\" system namespace");
         }
-        String name =
-                attributes.operation() == Operation.CREATE
-                        ? Trees.name(attributes.object())
-                        : attributes.name();
-        if (!name.equals(node)) {
-            throw Refusals.forbidden(
-                    attributes,
-                    "can only access node lease with the same name as the requesting node");
-        }
+        requireOwnName("node lease", node, attributes);
     }
 
-    private static void csiNode(String node, AdmissionAttributes attributes) {
+    private static void requireOwnName(String what, String node, AdmissionAttributes attributes) {
         String name =
                 attributes.operation() == Operation.CREATE
                         ? Trees.name(attributes.object())
@@ -333,7 +325,7 @@ final class NodeRestriction implements AdmissionPlugin {
         if (!name.equals(node)) {
             throw Refusals.forbidden(
                     attributes,
-                    "can only access CSINode with the same name as the requesting node");
+                    "can only access " + what + " with the same name as the requesting node");
         }
     }
 

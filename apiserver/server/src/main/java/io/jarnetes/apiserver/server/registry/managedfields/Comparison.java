@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.schema.FieldSchema.Shape;
 import io.jarnetes.apiserver.schema.ScalarType;
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.TypeSchema;
+import io.jarnetes.apiserver.server.patch.JsonEquality;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -211,17 +212,9 @@ final class Comparison {
             added.insert(path);
         } else if (after == null) {
             removed.insert(path);
-        } else if (!before.equals(Comparison::order, after)) {
+        } else if (!JsonEquality.equal(before, after)) {
             modified.insert(path);
         }
-    }
-
-    /** Numbers are compared by value, whatever the type of their nodes. */
-    private static int order(JsonNode a, JsonNode b) {
-        if (a.isNumber() && b.isNumber()) {
-            return a.decimalValue().compareTo(b.decimalValue());
-        }
-        return a.equals(b) ? 0 : 1;
     }
 
     private static boolean isEmpty(@Nullable JsonNode node) {
