@@ -48,12 +48,12 @@ public final class ClusterDiscovery {
             return config;
         }
         Registered self = self(config);
-        Patience patience = new Patience(stop, log);
+        Waiter waiter = new Waiter(stop, log);
         String all =
                 switch (service) {
                     case DiscoveryService.V2 v2 -> {
                         try (UrlDiscovery discovery =
-                                new UrlDiscovery(v2.url(), v2.proxy(), patience, log)) {
+                                new UrlDiscovery(v2.url(), v2.proxy(), waiter, log)) {
                             yield discovery.join(self);
                         }
                     }
@@ -64,7 +64,7 @@ public final class ClusterDiscovery {
                                             login(v3),
                                             v3.token(),
                                             v3.requestTimeout(),
-                                            patience,
+                                            waiter,
                                             log)
                                     .join(self);
                         }

@@ -10,11 +10,11 @@ import java.util.function.Supplier;
  * decides which members take part.
  */
 abstract class Registry {
-    private final Patience patience;
+    private final Waiter waiter;
     private final Log log;
 
-    Registry(Patience patience, Log log) {
-        this.patience = patience;
+    Registry(Waiter waiter, Log log) {
+        this.waiter = waiter;
         this.log = log;
     }
 
@@ -99,10 +99,10 @@ abstract class Registry {
         while (true) {
             try {
                 T answer = call.get();
-                patience.answered();
+                waiter.answered();
                 return answer;
             } catch (SilentException e) {
-                patience.failed(what, e);
+                waiter.failed(what, e);
             }
         }
     }

@@ -41,24 +41,19 @@ final class TokenDiscovery extends Registry {
     private final Login login;
     private final String token;
     private final Duration timeout;
-    private final Patience patience;
+    private final Waiter waiter;
 
     /**
      * @param timeout of a request
      */
     TokenDiscovery(
-            Channel service,
-            Login login,
-            String token,
-            Duration timeout,
-            Patience patience,
-            Log log) {
-        super(patience, log);
+            Channel service, Login login, String token, Duration timeout, Waiter waiter, Log log) {
+        super(waiter, log);
         this.service = service;
         this.login = login;
         this.token = token;
         this.timeout = timeout;
-        this.patience = patience;
+        this.waiter = waiter;
     }
 
     /**
@@ -182,7 +177,7 @@ final class TokenDiscovery extends Registry {
                                         .setStartRevision(since + 1))
                         .build());
         try {
-            if (!patience.await(changed)) {
+            if (!waiter.await(changed)) {
                 throw new SilentException(changed.exceptionNow());
             }
         } finally {

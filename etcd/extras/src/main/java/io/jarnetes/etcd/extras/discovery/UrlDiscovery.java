@@ -32,15 +32,15 @@ final class UrlDiscovery extends Registry implements AutoCloseable {
     private final ExecutorService waits = Executors.newVirtualThreadPerTaskExecutor();
     private final UrlClient http;
     private final String url;
-    private final Patience patience;
+    private final Waiter waiter;
 
     /**
      * @param proxy a URL or an address; empty for none
      */
-    UrlDiscovery(String url, String proxy, Patience patience, Log log) {
-        super(patience, log);
+    UrlDiscovery(String url, String proxy, Waiter waiter, Log log) {
+        super(waiter, log);
         this.url = url.replaceFirst("/+$", "");
-        this.patience = patience;
+        this.waiter = waiter;
         String proxyUrl = proxy.contains("://") ? proxy : "http://" + proxy;
         this.http = new UrlClient(null, proxy.isEmpty() ? null : URI.create(proxyUrl));
     }
@@ -123,7 +123,7 @@ final class UrlDiscovery extends Registry implements AutoCloseable {
         String query = "?wait=true&recursive=true&waitIndex=" + (since + 1);
         CompletableFuture<?> event =
                 CompletableFuture.runAsync(() -> send("GET", query, "", Duration.ZERO), waits);
-        if (!patience.await(event)) {
+        if (!waiter.await(event)) {
             Throwable failure = event.exceptionNow();
             throw failure instanceof SilentException silent ? silent : new SilentException(failure);
         }

@@ -64,15 +64,15 @@ final class ApplyLoop {
     void execute(Runnable task) {
         queue.add(task);
         if (ended) {
-            Question.refuseAll(queue);
+            LoopTask.refuseAll(queue);
         }
     }
 
     /** Runs a task on the apply thread and completes with its result. */
     <T> CompletableFuture<T> ask(Supplier<T> work) {
-        Question<T> question = new Question<>(work);
-        execute(question);
-        return question.answer();
+        LoopTask<T> pending = new LoopTask<>(work);
+        execute(pending);
+        return pending.answer();
     }
 
     /** Finishes all earlier work, then waits until the thread has ended. */
@@ -94,7 +94,7 @@ final class ApplyLoop {
 
     private void end() {
         ended = true;
-        Question.refuseAll(queue);
+        LoopTask.refuseAll(queue);
     }
 
     private void run() {

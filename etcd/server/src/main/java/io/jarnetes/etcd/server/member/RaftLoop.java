@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 /**
  * The raft thread, which runs {@link RaftRounds} and sleeps between them. The queue itself is
  * unbounded; its senders limit the input: {@link Proposals}, {@link
- * io.jarnetes.etcd.server.peer.ReceiveBuffers} and the questions of {@link RaftSide}.
+ * io.jarnetes.etcd.server.peer.ReceiveBuffers} and the tasks of {@link RaftSide}.
  */
 final class RaftLoop {
     private final RaftRounds rounds;
@@ -41,7 +41,7 @@ final class RaftLoop {
     void execute(Runnable task) {
         inbox.add(task);
         if (ended) {
-            Question.refuseAll(inbox);
+            LoopTask.refuseAll(inbox);
         } else {
             wake();
         }
@@ -49,9 +49,9 @@ final class RaftLoop {
 
     /** Runs a task on the raft thread and completes with its result. */
     <T> CompletableFuture<T> ask(Supplier<T> work) {
-        Question<T> question = new Question<>(work);
-        execute(question);
-        return question.answer();
+        LoopTask<T> pending = new LoopTask<>(work);
+        execute(pending);
+        return pending.answer();
     }
 
     /** Wakes the loop, even if it is just about to park. */
@@ -81,7 +81,7 @@ final class RaftLoop {
 
     private void end() {
         ended = true;
-        Question.refuseAll(inbox);
+        LoopTask.refuseAll(inbox);
     }
 
     private void joinUninterruptibly() {

@@ -31,7 +31,7 @@ final class ValidatingWebhooks implements AdmissionPlugin {
         this.log = log;
     }
 
-    private record Question(Webhook webhook, VersionedRequest request, int index) {}
+    private record Match(Webhook webhook, VersionedRequest request, int index) {}
 
     @Override
     public String name() {
@@ -45,34 +45,31 @@ final class ValidatingWebhooks implements AdmissionPlugin {
 
     @Override
     public void validate(AdmissionAttributes attributes) {
-        List<Question> questions = new ArrayList<>();
+        List<Match> matches = new ArrayList<>();
         for (Webhook webhook : Webhooks.current(configurations, attributes)) {
             selected.by(webhook, attributes)
-                    .ifPresent(request ->
-                            questions.add(new Question(webhook, request, questions.size())));
+                    .ifPresent(request -> matches.add(new Match(webhook, request, matches.size())));
         }
-        if (questions.size() == 1) {
-            ask(questions.getFirst());
-        } else if (!questions.isEmpty()) {
-            askAll(questions);
+        if (matches.size() == 1) {
+            ask(matches.getFirst());
+        } else if (!matches.isEmpty()) {
+            askAll(matches);
         }
     }
 
-    private void ask(Question question) {
+    private void ask(Match match) {
         try {
-            call.ask(question.webhook, question.request, false);
+            call.ask(match.webhook, match.request, false);
         } catch (HookException e) {
-            if (!question.webhook.failsOpen()) {
+            if (!match.webhook.failsOpen()) {
                 log.warn("Failed calling webhook, failing closed", "err", e.getMessage());
                 throw ApiException.internalError(String.valueOf(e.getMessage()));
             }
             log.warn("Failed calling webhook, failing open", "err", e.getMessage());
-            question.request
+            match.request
                     .attributes()
                     .annotations()
-                    .accept(
-                            FAILED_OPEN + "round_0_index_" + question.index,
-                            question.webhook.name());
+                    .accept(FAILED_OPEN + "round_0_index_" + match.index, match.webhook.name());
         }
     }
 
@@ -80,18 +77,18 @@ final class ValidatingWebhooks implements AdmissionPlugin {
      * Calls all webhooks. The first refusal in the order of the webhooks counts, not the first to
      * arrive.
      */
-    private void askAll(List<Question> questions) {
+    private void askAll(List<Match> matches) {
         List<Thread> threads = new ArrayList<>();
         List<CompletableFuture<Void>> answers = new ArrayList<>();
-        for (Question question : questions) {
+        for (Match match : matches) {
             CompletableFuture<Void> answer = new CompletableFuture<>();
             answers.add(answer);
             threads.add(
                     Thread.ofVirtual()
-                            .name("webhook-" + question.webhook.name())
+                            .name("webhook-" + match.webhook.name())
                             .start(() -> {
                                 try {
-                                    ask(question);
+                                    ask(match);
                                     answer.complete(null);
                                 } catch (RuntimeException | Error e) {
                                     answer.completeExceptionally(e);

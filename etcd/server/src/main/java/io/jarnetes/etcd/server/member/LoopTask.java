@@ -10,11 +10,11 @@ import java.util.function.Supplier;
  * result: when a thread ends, everything left in its queue and everything that comes later fails
  * with {@link ServerError#STOPPED}.
  */
-final class Question<T> implements Runnable {
+final class LoopTask<T> implements Runnable {
     private final Supplier<T> work;
     private final CompletableFuture<T> answer = new CompletableFuture<>();
 
-    Question(Supplier<T> work) {
+    LoopTask(Supplier<T> work) {
         this.work = work;
     }
 
@@ -41,8 +41,8 @@ final class Question<T> implements Runnable {
     /** Empties the queue of a thread that has ended. Safe for several threads at once. */
     static void refuseAll(Queue<Runnable> queue) {
         for (Runnable task = queue.poll(); task != null; task = queue.poll()) {
-            if (task instanceof Question<?> question) {
-                question.refuse();
+            if (task instanceof LoopTask<?> pending) {
+                pending.refuse();
             }
         }
     }

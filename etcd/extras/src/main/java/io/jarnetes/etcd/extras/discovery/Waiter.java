@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Waits without a time limit, but stops when the program has to end. */
-final class Patience {
+final class Waiter {
     /** After this many failures in a row the pauses don't grow any more. */
     private static final int MAX_DOUBLINGS = 8;
 
@@ -19,7 +19,7 @@ final class Patience {
     /**
      * @param stop completes when the program has to end
      */
-    Patience(CompletableFuture<Void> stop, Log log) {
+    Waiter(CompletableFuture<Void> stop, Log log) {
         this.stop = stop;
         this.log = log;
     }
@@ -31,7 +31,7 @@ final class Patience {
      */
     boolean await(CompletableFuture<?> event) {
         CompletableFuture.anyOf(stop, event).exceptionally(failure -> null).join();
-        requireTime();
+        requireRunning();
         return !event.isCompletedExceptionally();
     }
 
@@ -64,7 +64,7 @@ final class Patience {
         throw stopped();
     }
 
-    private void requireTime() {
+    private void requireRunning() {
         if (stop.isDone()) {
             throw stopped();
         }
