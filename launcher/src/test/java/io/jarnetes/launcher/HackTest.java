@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,14 @@ class HackTest {
     @TempDir Path dir;
 
     private final Tools tools = Tools.ofEnv("export JARNETES_TEST=1");
+
+    /** For commands that would train caches, which the bundle's jar has already. */
+    private final Tools trained =
+            Tools.of(
+                            Bundle.find()
+                                    .map(bundle -> Map.of("JARNETES_JAR", bundle.jar().toString()))
+                                    .orElse(Map.of()))
+                    .patient();
 
     @Test
     void aSecondCallBuildsNothing() {
@@ -42,9 +51,7 @@ class HackTest {
     @Test
     void theLaunchersReplaceUpstreamsPrograms() throws IOException {
         Path bin = dir.resolve("bin");
-        // The bundle's jar has its caches, so that they needn't be trained a second time.
-        String trained = Bundle.find().map(bundle -> "JARNETES_JAR=" + bundle.jar()).orElse("");
-        tools.ok(trained + " " + HACK + "/install " + bin);
+        trained.ok(HACK + "/install " + bin);
         try (var files = Files.list(bin)) {
             assertThat(files.map(file -> String.valueOf(file.getFileName())))
                     .contains(
@@ -80,7 +87,7 @@ class HackTest {
 
     @Test
     void messagesNameTheLauncher() {
-        assertThat(tools.run(HACK + "/run --nodes x").output())
+        assertThat(trained.run(HACK + "/run --nodes x").output())
                 .isEqualTo("up: --nodes x: must be a whole number, 0 or more\n");
         assertThat(tools.run("cd " + HACK + " && ./run frobnicate").output())
                 .isEqualTo("./run: unknown command \"frobnicate\"; `./run --help` lists them\n");

@@ -27,7 +27,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @SuppressWarnings("NullAway.Init") // set before all tests
 class FirstStartTest {
 
-    private static final String TOOLS = "docker compose run --rm -T tools ";
+    /** etcdctl's usual limits are too short beside other tests. */
+    private static final String TOOLS =
+            "docker compose run --rm -T -e ETCDCTL_DIAL_TIMEOUT=60s -e ETCDCTL_COMMAND_TIMEOUT=60s tools ";
+
     private static final String LAST_LINE = "To start it over: docker compose down --volumes";
     private static final Pattern NEXT = Pattern.compile("Then type:\n\n((?:  .*\n)+)");
 

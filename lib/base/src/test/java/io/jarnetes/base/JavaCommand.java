@@ -32,6 +32,8 @@ public final class JavaCommand {
     private static List<String> fromBundle(Bundle bundle, List<String> flags, String... words) {
         List<String> command = java(bundle.folder().resolve("java"), flags);
         command.add("-XX:AOTCache=" + bundle.folder().resolve("jarnetes.aot"));
+        // Like the launchers, hide the JVM's remarks about the cache.
+        command.addAll(List.of("-Xlog:disable", "-Xlog:all=error,aot*=off:stderr"));
         // Most processes need only a small part of what the training has compiled.
         command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining"));
         command.addAll(List.of("-jar", bundle.jar().toString()));

@@ -38,7 +38,7 @@ class ServiceRouteTest {
     void selectsAReadyEndpoint() throws IOException {
         slice(
                 "{'addresses':['192.0.2.1'],'conditions':{'ready':false}},{'addresses':['192.0.2.2']}");
-        assertThat(route("hook", 443).find().toString()).isEqualTo("/192.0.2.2:8443");
+        assertThat(route("hook", 443).find()).singleElement().hasToString("/192.0.2.2:8443");
     }
 
     @Test
