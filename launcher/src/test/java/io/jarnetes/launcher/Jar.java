@@ -104,6 +104,9 @@ public final class Jar implements AutoCloseable {
      * primes takes a random time, which must not count against a test's limit for the stop.
      */
     private void awaitAdministratorKey() throws IOException {
+        if (output().contains("ready in ")) {
+            awaitOutput("Start over:");
+        }
         Matcher ready = Pattern.compile("(?m)^  \\. (\\S+)/jarnetes\\.env$").matcher(output());
         if (!ready.find()) {
             return;
