@@ -110,6 +110,18 @@ class TestRunTest {
     }
 
     @Test
+    void aJobThatNeedsQuietWaitsForAllOthers() {
+        Tools.Result result =
+                runJobs(
+                        """
+                        add_job first '' true
+                        add_job second first true
+                        add_job lesson quiet test -f jobs/second/status
+                        """);
+        assertThat(result.status()).as(result.output()).isZero();
+    }
+
+    @Test
     void aFailedJobFailsTheRunAndTheJobsThatNeedIt() {
         Tools.Result result =
                 runJobs(
