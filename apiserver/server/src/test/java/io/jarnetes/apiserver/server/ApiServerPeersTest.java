@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.server.options.ApiServerFlags;
 import io.jarnetes.base.Eventually;
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.pem.Pem;
@@ -37,38 +36,13 @@ class ApiServerPeersTest {
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
     @TempDir Path dir;
-    private Process etcd;
-    private String etcdUrl;
+    private UpstreamEtcd etcd;
     private final List<ApiServer> servers = new ArrayList<>();
     private HttpClient client;
 
     @BeforeEach
     void start() throws Exception {
-        List<Integer> ports = TestPorts.take(2);
-        etcdUrl = "http://127.0.0.1:" + ports.get(0);
-        String peer = "http://127.0.0.1:" + ports.get(1);
-        String peers = System.getenv("JARNETES_PEERS");
-        if (peers == null) {
-            throw new IllegalStateException(
-                    "JARNETES_PEERS isn't set: run `hack/test --only kubernetes`, or"
-                            + " `hack/lib/peers .cache/peers` and set it to that folder's absolute"
-                            + " path");
-        }
-        Path binary = Path.of(peers).resolve("etcd-3.5.30/usr/bin/etcd");
-        etcd =
-                new ProcessBuilder(
-                                binary.toString(),
-                                "--name=m",
-                                "--data-dir=" + dir.resolve("etcd"),
-                                "--listen-client-urls=" + etcdUrl,
-                                "--advertise-client-urls=" + etcdUrl,
-                                "--listen-peer-urls=" + peer,
-                                "--initial-advertise-peer-urls=" + peer,
-                                "--initial-cluster=m=" + peer,
-                                "--log-level=error")
-                        .redirectErrorStream(true)
-                        .redirectOutput(dir.resolve("etcd.log").toFile())
-                        .start();
+        etcd = new UpstreamEtcd(dir);
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(null, new TrustManager[] {new AnyServer()}, new SecureRandom());
         client = HttpClient.newBuilder().sslContext(tls).build();
@@ -86,7 +60,7 @@ class ApiServerPeersTest {
     @AfterEach
     void stop() {
         servers.forEach(ApiServer::close);
-        etcd.destroy();
+        etcd.close();
     }
 
     private ApiServer server(String... more) throws Exception {
@@ -96,7 +70,7 @@ class ApiServerPeersTest {
                                 "--bind-address=127.0.0.1",
                                 "--secure-port=0",
                                 "--advertise-address=192.0.2.10",
-                                "--etcd-servers=" + etcdUrl,
+                                "--etcd-servers=" + etcd.url(),
                                 "--storage-media-type=application/json",
                                 "--cert-dir=" + dir.resolve("certs"),
                                 "--service-cluster-ip-range=10.0.0.0/24",

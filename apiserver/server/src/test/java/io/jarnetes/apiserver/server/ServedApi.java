@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
  * A whole API server with sockets, certificates and every filter, on an etcd in memory. {@link
  * #FLAGS} are the flags with which upstream's server is comparable.
  */
-final class ServedApi implements AutoCloseable {
+public final class ServedApi implements AutoCloseable {
 
     static final List<String> FLAGS =
             List.of(
@@ -70,6 +70,14 @@ final class ServedApi implements AutoCloseable {
 
     /** The server's configuration. The files that it names are written to {@code dir}. */
     static ApiServerConfig config(Path dir, String... more) throws IOException, FlagException {
+        ApiServerFlags flags = new ApiServerFlags();
+        flags.parse(arguments(dir, "http://127.0.0.1:1", more));
+        return flags.config();
+    }
+
+    /** A command line for our server or upstream's. Its files are written to {@code dir}. */
+    public static List<String> arguments(Path dir, String etcdUrl, String... more)
+            throws IOException {
         KeyPair pair = signer();
         Path key = pem(dir.resolve("sa.key"), "PRIVATE KEY", pair.getPrivate().getEncoded());
         Path open = pem(dir.resolve("sa.pub"), "PUBLIC KEY", pair.getPublic().getEncoded());
@@ -78,7 +86,7 @@ final class ServedApi implements AutoCloseable {
         words.addAll(
                 List.of(
                         "--secure-port=0",
-                        "--etcd-servers=http://127.0.0.1:1",
+                        "--etcd-servers=" + etcdUrl,
                         "--cert-dir=" + dir.resolve("certs"),
                         "--service-account-key-file=" + open,
                         "--service-account-signing-key-file=" + key,
@@ -88,9 +96,7 @@ final class ServedApi implements AutoCloseable {
             words.removeIf(word -> word.startsWith("--authorization-mode="));
         }
         words.addAll(List.of(more));
-        ApiServerFlags flags = new ApiServerFlags();
-        flags.parse(words);
-        return flags.config();
+        return words;
     }
 
     private static KeyPair signer() {

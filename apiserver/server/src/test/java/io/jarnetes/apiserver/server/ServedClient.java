@@ -15,16 +15,18 @@ import java.time.Duration;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A client for our API server or upstream's, which doesn't verify the certificate. */
-final class ServedClient implements AutoCloseable {
+public final class ServedClient implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private final URI server;
     private final HttpClient client;
 
-    ServedClient(URI server) {
+    public ServedClient(URI server) {
         this.server = server;
         try {
             SSLContext tls = SSLContext.getInstance("TLS");
@@ -35,7 +37,12 @@ final class ServedClient implements AutoCloseable {
         }
     }
 
-    record Reply(int status, String type, Map<String, String> headers, String body) {}
+    public record Reply(int status, String type, Map<String, String> headers, String body) {
+
+        public JsonNode json() {
+            return JsonMapper.shared().readTree(body);
+        }
+    }
 
     private HttpRequest request(
             String method, String path, Map<String, String> headers, String body) {
@@ -51,7 +58,7 @@ final class ServedClient implements AutoCloseable {
         return request.build();
     }
 
-    Reply call(String method, String path, Map<String, String> headers, String body)
+    public Reply call(String method, String path, Map<String, String> headers, String body)
             throws IOException, InterruptedException {
         HttpResponse<String> response =
                 client.send(
