@@ -1,0 +1,166 @@
+package io.jarnetes.base;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.management.ThreadMXBean;
+import io.jarnetes.text.GoQuote;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.function.ThrowingConsumer;
+
+/**
+ * Feeds a parser with seeded random input. For each input, the parser must return or throw a
+ * documented error whose message says nothing of Java, within limits of CPU time and allocation.
+ *
+ * <pre>{@code
+ * RandomInput.ofText("selectors", List.of("a=b", "a in (b,c)"), List.of("(", "!", "notin"))
+ *         .refusedWith(SelectorException.class)
+ *         .feedText(2_000, Selector::parse);
+ * }</pre>
+ *
+ * <p>Input number N has the seed N, and {@code -Dseed=N} runs only that one. {@code -Dsample=all}
+ * runs ten times as many. A failure lists the first seed of each different fault.
+ */
+public final class RandomInput {
+
+    private static final Duration MAX_CPU_TIME = Duration.ofSeconds(20);
+    private static final long MAX_ALLOCATED_BYTES = 128L << 20;
+    private static final Pattern JAVA_WORDS =
+            Pattern.compile(
+                    "\\b(javax?|sun|com\\.fasterxml|com\\.google|io\\.jarnetes|io\\.netty)\\.[a-z]+\\."
+                            + "|[a-zO]Exception\\b|For input string|out of bounds for length"
+                            + "|^null$");
+
+    private final ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+    private final String name;
+    private final Function<RandomGenerator, byte[]> generator;
+    private final Map<String, AssertionError> faults = new LinkedHashMap<>();
+    private List<Class<?>> documented = List.of();
+    private volatile Round round = new Round(0, new byte[0], 0);
+
+    private record Round(long seed, byte[] input, long cpuNanosBefore) {}
+
+    private RandomInput(String name, Function<RandomGenerator, byte[]> generator) {
+        this.name = name;
+        this.generator = generator;
+    }
+
+    /** For formats that need more than a {@link Mutator}, such as a correct checksum. */
+    public static RandomInput of(String name, Function<RandomGenerator, byte[]> generator) {
+        return new RandomInput(name, generator);
+    }
+
+    /** Damaged copies of valid examples. */
+    public static RandomInput ofBytes(String name, List<byte[]> examples) {
+        return of(name, new Mutator(examples, List.of())::next);
+    }
+
+    /** Damaged copies of valid examples, with pieces of the syntax inserted. */
+    public static RandomInput ofText(String name, List<String> examples, List<String> tokens) {
+        return of(name, new Mutator(utf8(examples), utf8(tokens))::next);
+    }
+
+    /** The exact classes of the documented errors; their subclasses don't count. */
+    public RandomInput refusedWith(Class<?>... errors) {
+        documented = List.of(errors);
+        return this;
+    }
+
+    /** Like {@link #feed}, with the input decoded as UTF-8. */
+    public void feedText(int count, ThrowingConsumer<String> parser) {
+        feed(count, input -> parser.accept(new String(input, UTF_8)));
+    }
+
+    /** Calls the parser with each input, all on one new thread. The parser may assert more. */
+    public void feed(int count, ThrowingConsumer<byte[]> parser) {
+        Long only = Long.getLong("seed");
+        long first = only == null ? 1 : only;
+        long last = only == null ? Sample.rounds(name, count, 10 * count) : only;
+        supervise(Thread.ofPlatform().daemon().name(name).start(() -> run(first, last, parser)));
+        if (!faults.isEmpty()) {
+            List<String> lines = faults.values().stream().map(Throwable::getMessage).toList();
+            throw new AssertionError(String.join("\n", lines), faults.values().iterator().next());
+        }
+    }
+
+    private void run(long first, long last, ThrowingConsumer<byte[]> parser) {
+        try {
+            for (long seed = first; seed <= last; seed++) {
+                byte[] input = generator.apply(new SplittableRandom(seed));
+                round = new Round(seed, input, threads.getCurrentThreadCpuTime());
+                check(input, parser);
+            }
+        } catch (RuntimeException | Error e) {
+            note("the generator failed after this input", e);
+        }
+    }
+
+    private void check(byte[] input, ThrowingConsumer<byte[]> parser) {
+        long allocatedBefore = threads.getCurrentThreadAllocatedBytes();
+        try {
+            parser.accept(input);
+        } catch (Throwable thrown) {
+            if (!documented.contains(thrown.getClass())) {
+                note("undocumented error", thrown);
+            } else if (JAVA_WORDS.matcher(String.valueOf(thrown.getMessage())).find()) {
+                note("Java's words in a message", thrown);
+            }
+        }
+        long allocated = threads.getCurrentThreadAllocatedBytes() - allocatedBefore;
+        if (allocated > MAX_ALLOCATED_BYTES) {
+            note("too much memory", new AssertionError(allocated + " bytes"));
+        }
+    }
+
+    /** Waits for the thread. The limit is on its CPU time, so that a busy machine fails no test. */
+    private void supervise(Thread thread) {
+        try {
+            while (!thread.join(Duration.ofSeconds(1))) {
+                long cpuNanos = threads.getThreadCpuTime(thread.threadId());
+                if (cpuNanos - round.cpuNanosBefore() > MAX_CPU_TIME.toNanos()) {
+                    AssertionError stuck = new AssertionError(describe("too much time"));
+                    stuck.setStackTrace(thread.getStackTrace());
+                    throw stuck;
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError(describe("interrupted"), e);
+        }
+    }
+
+    private void note(String fault, Throwable thrown) {
+        String place =
+                Arrays.stream(thrown.getStackTrace())
+                        .filter(frame -> frame.getClassName().startsWith("io.jarnetes."))
+                        .findFirst()
+                        .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
+                        .orElse("an unknown place");
+        String text = fault + " at " + place + ": " + shortened(thrown.toString());
+        faults.computeIfAbsent(
+                fault + thrown.getClass() + place, _ -> new AssertionError(describe(text), thrown));
+    }
+
+    private String describe(String fault) {
+        Round failed = round;
+        String input = GoQuote.ofBytes(shortened(new String(failed.input(), ISO_8859_1)));
+        return "%s, -Dseed=%d: %s; input: %s".formatted(name, failed.seed(), fault, input);
+    }
+
+    private static String shortened(String text) {
+        return text.length() <= 200 ? text : text.substring(0, 200) + "...";
+    }
+
+    private static List<byte[]> utf8(List<String> texts) {
+        return texts.stream().map(text -> text.getBytes(UTF_8)).toList();
+    }
+}
