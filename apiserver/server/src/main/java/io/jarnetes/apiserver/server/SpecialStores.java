@@ -6,8 +6,9 @@ import io.jarnetes.apiserver.server.authentication.BearerAuthenticator;
 import io.jarnetes.apiserver.server.authentication.serviceaccounts.JwtIssuer;
 import io.jarnetes.apiserver.server.authentication.serviceaccounts.TokenRequestStore;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
+import io.jarnetes.apiserver.server.authorization.ClaimStatusCheck;
 import io.jarnetes.apiserver.server.authorization.EscalationCheck;
-import io.jarnetes.apiserver.server.authorization.PolicyStore;
+import io.jarnetes.apiserver.server.authorization.ParamsCheck;
 import io.jarnetes.apiserver.server.authorization.ReviewStores;
 import io.jarnetes.apiserver.server.health.ComponentStatuses;
 import io.jarnetes.apiserver.server.health.EtcdProbe;
@@ -15,15 +16,15 @@ import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.registry.Environment;
 import io.jarnetes.apiserver.server.registry.ManagedFieldsStore;
 import io.jarnetes.apiserver.server.registry.Registry;
+import io.jarnetes.apiserver.server.registry.ServedResources;
 import io.jarnetes.apiserver.server.registry.Store;
 import jakarta.inject.Inject;
-import jakarta.inject.Provider;
 import java.security.KeyPair;
 import java.util.List;
 
 /**
  * Stores with rules of their own: resources that are computed instead of stored, such as reviews,
- * and those of RBAC, which must not let users extend their own rights.
+ * and those that must not let users extend their own rights.
  */
 final class SpecialStores {
 
@@ -36,7 +37,7 @@ final class SpecialStores {
     private final EtcdProbe etcd;
     private final BearerAuthenticator tokens;
     private final Authorizer authorizer;
-    private final Provider<EscalationCheck> escalation;
+    private final ServedResources served;
     private final TypeChecker typeChecker;
 
     @Inject
@@ -48,7 +49,7 @@ final class SpecialStores {
             EtcdProbe etcd,
             BearerAuthenticator tokens,
             Authorizer authorizer,
-            Provider<EscalationCheck> escalation,
+            ServedResources served,
             TypeChecker typeChecker) {
         this.typeChecker = typeChecker;
         this.config = config;
@@ -58,7 +59,7 @@ final class SpecialStores {
         this.etcd = etcd;
         this.tokens = tokens;
         this.authorizer = authorizer;
-        this.escalation = escalation;
+        this.served = served;
     }
 
     /** Adds them to the registry. */
@@ -67,9 +68,7 @@ final class SpecialStores {
                 new ComponentStatuses(
                         config.components(), () -> etcd.failure(config.etcd().healthTimeout()));
         registry.register(statuses.resource(), "", statuses);
-        if (files.authorizes("RBAC")) {
-            policies(escalation.get());
-        }
+        guardWrites();
         ReviewStores.register(registry, authorizer, store -> noted(store, ""));
         io.jarnetes.apiserver.server.authentication.tokens.ReviewStores.register(
                 registry,
@@ -92,14 +91,26 @@ final class SpecialStores {
         }
     }
 
-    private void policies(EscalationCheck check) {
+    private void guardWrites() {
         for (String resource :
                 List.of("clusterroles", "clusterrolebindings", "roles", "rolebindings")) {
-            registry.register(
+            registry.guard(
                     new GroupResource(RBAC_GROUP, resource),
                     "",
-                    new PolicyStore(registry.store(RBAC_GROUP, resource), check));
+                    new EscalationCheck(registry, authorizer));
         }
+        for (String phase : List.of("validating", "mutating")) {
+            for (String resource : List.of("admissionpolicies", "admissionpolicybindings")) {
+                registry.guard(
+                        new GroupResource("admissionregistration.k8s.io", phase + resource),
+                        "",
+                        new ParamsCheck(registry, served, authorizer));
+            }
+        }
+        registry.guard(
+                new GroupResource("resource.k8s.io", "resourceclaims"),
+                "status",
+                new ClaimStatusCheck(authorizer));
     }
 
     private Store tokenRequests(KeyPair signing) {

@@ -1,9 +1,7 @@
 package io.jarnetes.apiserver.schema.defaults;
 
-import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
 import java.util.Map;
-import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -21,6 +19,7 @@ final class PodRules {
                 }
             }
         }
+        hugePageLimits(spec);
         podRequests(spec);
         if (spec.path("terminationGracePeriodSeconds").asLong(0) < 0) {
             spec.put("terminationGracePeriodSeconds", 1L);
@@ -35,6 +34,22 @@ final class PodRules {
             ObjectNode resources = Trees.child(container, "resources");
             Trees.fill(resources.get("limits"), Trees.child(resources, "requests"));
         }
+    }
+
+    /** A pod with resources of its own gets the limits for huge pages that its containers have. */
+    private static void hugePageLimits(ObjectNode spec) {
+        if (spec.at("/resources/limits").isEmpty() && spec.at("/resources/requests").isEmpty()) {
+            return;
+        }
+        ObjectNode resources = Trees.child(spec, "resources");
+        ContainerTotals.of(spec, "limits")
+                .forEach((name, total) -> {
+                    if (name.startsWith("hugepages-")
+                            && !resources.path("requests").has(name)
+                            && !resources.path("limits").has(name)) {
+                        Trees.child(resources, "limits").put(name, total.text());
+                    }
+                });
     }
 
     private static void hostPorts(ObjectNode container) {
@@ -55,7 +70,7 @@ final class PodRules {
         }
         ObjectNode resources = Trees.child(spec, "resources");
         ObjectNode requests = Trees.child(resources, "requests");
-        totals(spec)
+        ContainerTotals.of(spec, "requests")
                 .forEach((name, total) -> {
                     if (!requests.has(name) && (name.equals("cpu") || name.equals("memory"))) {
                         requests.put(name, total.text());
@@ -67,43 +82,6 @@ final class PodRules {
                     name.equals("cpu") || name.equals("memory") || name.startsWith("hugepages-");
             if (supported && !requests.has(name)) {
                 requests.set(name, limit.getValue().deepCopy());
-            }
-        }
-    }
-
-    /**
-     * What a pod requests: the sum of its containers and sidecars, but at least what an init
-     * container needs beside the sidecars that started before it.
-     */
-    private static Map<String, Quantity> totals(ObjectNode spec) {
-        Map<String, Quantity> sum = new TreeMap<>();
-        for (ObjectNode container : Trees.objects(spec, "containers")) {
-            add(sum, container);
-        }
-        Map<String, Quantity> sidecars = new TreeMap<>();
-        Map<String, Quantity> peak = new TreeMap<>();
-        for (ObjectNode init : Trees.objects(spec, "initContainers")) {
-            Map<String, Quantity> now = new TreeMap<>(sidecars);
-            add(now, init);
-            if (Trees.text(init, "restartPolicy").equals("Always")) {
-                add(sum, init);
-                sidecars = now;
-            }
-            now.forEach((k, v) -> peak.merge(k, v, (a, b) -> a.compareTo(b) >= 0 ? a : b));
-        }
-        peak.forEach((k, v) -> sum.merge(k, v, (a, b) -> a.compareTo(b) >= 0 ? a : b));
-        return sum;
-    }
-
-    private static void add(Map<String, Quantity> sum, ObjectNode container) {
-        for (Map.Entry<String, JsonNode> request :
-                container.at("/resources/requests").properties()) {
-            try {
-                Quantity amount = Quantity.parse(request.getValue().asString(""));
-                sum.merge(request.getKey(), amount, Quantity::plus);
-            } catch (NumberFormatException e) {
-                throw new IllegalArgumentException(
-                        "invalid quantity in a decoded object: " + request, e);
             }
         }
     }

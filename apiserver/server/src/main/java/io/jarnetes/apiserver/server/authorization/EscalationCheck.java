@@ -1,17 +1,19 @@
 package io.jarnetes.apiserver.server.authorization;
 
-import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.registry.Registry;
+import io.jarnetes.apiserver.server.registry.WriteGuard;
+import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
-import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -19,84 +21,120 @@ import tools.jackson.databind.node.ObjectNode;
  * or the verb {@code escalate}; to write a binding they need those of its role, or the verb {@code
  * bind}.
  */
-public final class EscalationCheck {
+public final class EscalationCheck implements WriteGuard {
 
     private static final String GROUP = "rbac.authorization.k8s.io";
+    private static final List<String> ALL = List.of("*");
+    private static final List<PolicyRule> EVERYTHING =
+            List.of(
+                    new PolicyRule(ALL, ALL, ALL, List.of(), List.of()),
+                    new PolicyRule(ALL, List.of(), List.of(), List.of(), ALL));
 
-    private final RbacPolicy policy;
+    /** Rights are compared one by one, and a short rule can stand for billions of them. */
+    private static final int MAX_RIGHTS = 50_000;
+
+    private final StoredRoles roles;
     private final Authorizer authorizer;
 
-    @Inject
-    public EscalationCheck(RbacPolicy policy, RbacAuthorizer authorizer) {
-        this.policy = policy;
+    /**
+     * @param authorizer all modes together, since any of them can grant the two verbs
+     */
+    public EscalationCheck(Registry registry, Authorizer authorizer) {
+        this.roles = new StoredRoles(registry);
         this.authorizer = authorizer;
     }
 
-    /**
-     * @param resource roles or clusterroles
-     * @param name from the path; empty for a create
-     * @throws ApiException 403 naming the missing rules
-     */
-    void role(
-            UserInfo user, GroupResource resource, String namespace, String name, ObjectNode role) {
-        Attributes escalate =
-                Attributes.resource(
-                        user, "escalate", GROUP, "*", resource.resource(), "", namespace, name);
-        if (user.inGroup(UserInfo.GROUP_MASTERS) || authorizer.authorize(escalate).allowed()) {
+    @Override
+    public void afterMutation(Write write) {
+        ObjectNode old = write.old();
+        if (write.context().user().inGroup(UserInfo.GROUP_MASTERS)
+                || (old != null
+                        && Meta.semanticallyEqual(granting(old), granting(write.object())))) {
             return;
         }
-        confirm(user, namespace, PolicyRule.rulesOf(role), resource, Trees.name(role));
+        if (write.resource().resource().endsWith("bindings")) {
+            binding(write);
+        } else {
+            role(write);
+        }
     }
 
-    /**
-     * @param resource rolebindings or clusterrolebindings
-     * @throws ApiException 403 naming the missing rules, 404 if the role doesn't exist
-     */
-    void binding(UserInfo user, GroupResource resource, String namespace, ObjectNode binding) {
-        String kind = Trees.text(binding, "roleRef", "kind");
-        String role = Trees.text(binding, "roleRef", "name");
-        String plural = kind.equals("Role") ? "roles" : "clusterroles";
-        Attributes bind =
-                Attributes.resource(user, "bind", GROUP, "*", plural, "", namespace, role);
-        if (user.inGroup(UserInfo.GROUP_MASTERS) || authorizer.authorize(bind).allowed()) {
+    /** The object without the fields that the garbage collector must be able to change. */
+    private static ObjectNode granting(ObjectNode object) {
+        ObjectNode copy = object.deepCopy();
+        Meta.of(copy).remove(List.of("ownerReferences", "finalizers", "managedFields"));
+        return copy;
+    }
+
+    private void role(Write write) {
+        if (may(write, "escalate", write.resource().resource(), write.name())) {
             return;
         }
+        StoredRoles.Held held = roles.heldBy(write.context().user(), namespace(write));
+        confirm(write, held, PolicyRule.rulesOf(write.object()));
+        // The controller copies the rules of whatever roles the selectors find.
+        if ((aggregates(write.object()) || aggregates(write.old()))
+                && !held.lacking(EVERYTHING).isEmpty()) {
+            throw forbidden(write, "must have cluster-admin privileges to use the aggregationRule");
+        }
+    }
+
+    private static boolean aggregates(@Nullable ObjectNode role) {
+        return !Trees.at(role, "aggregationRule", "clusterRoleSelectors").isEmpty();
+    }
+
+    private void binding(Write write) {
+        String kind = Trees.text(write.object(), "roleRef", "kind");
+        String role = Trees.text(write.object(), "roleRef", "name");
+        if (!kind.equals("Role") && !kind.equals("ClusterRole")) {
+            throw ApiException.unclassified(RbacPolicy.missing(kind, role));
+        }
+        if (may(write, "bind", kind.equals("Role") ? "roles" : "clusterroles", role)) {
+            return;
+        }
+        // Upstream's error names the resource of the binding.
         List<PolicyRule> rules =
-                policy.rulesOf(kind, role, namespace)
-                        .orElseThrow(() ->
-                                // Upstream names the resource of the binding here.
-                                ApiException.notFound(resource, role));
-        confirm(user, namespace, rules, resource, Trees.name(binding));
+                roles.rulesOf(kind, role, namespace(write))
+                        .orElseThrow(() -> ApiException.notFound(write.resource(), role));
+        confirm(write, roles.heldBy(write.context().user(), namespace(write)), rules);
     }
 
-    private void confirm(
-            UserInfo user,
-            String namespace,
-            List<PolicyRule> wanted,
-            GroupResource resource,
-            String name) {
-        List<PolicyRule> owned = new ArrayList<>();
-        List<String> errors = new ArrayList<>();
-        policy.visit(
-                user,
-                namespace,
-                new RbacPolicy.Visitor() {
-                    @Override
-                    public boolean rule(Binding binding, Binding.Subject subject, PolicyRule rule) {
-                        owned.add(rule);
-                        return true;
-                    }
+    /** Rights in a namespace never count for an object of the whole cluster. */
+    private static String namespace(Write write) {
+        return write.resource().resource().startsWith("cluster") ? "" : write.context().namespace();
+    }
 
-                    @Override
-                    public void error(String message) {
-                        errors.add(message);
-                    }
-                });
-        List<PolicyRule> missing =
-                wanted.stream()
-                        .flatMap(rule -> rule.breakdown().stream())
-                        .filter(part -> owned.stream().noneMatch(rule -> rule.covers(part)))
-                        .toList();
+    private boolean may(Write write, String verb, String resource, String name) {
+        UserInfo user = write.context().user();
+        return authorizer
+                .authorize(
+                        Attributes.resource(
+                                user, verb, GROUP, "*", resource, "", namespace(write), name))
+                .allowed();
+    }
+
+    private static double rights(PolicyRule rule) {
+        double resources =
+                (double) rule.apiGroups().size()
+                        * rule.resources().size()
+                        * Math.max(1, rule.resourceNames().size());
+        return Math.max(1, rule.verbs().size()) * (resources + rule.nonResourceUrls().size());
+    }
+
+    private static ApiException forbidden(Write write, String why) {
+        return ApiException.forbidden(write.resource(), Meta.name(write.object()), why);
+    }
+
+    private static void confirm(Write write, StoredRoles.Held held, List<PolicyRule> wanted) {
+        if (wanted.stream().mapToDouble(EscalationCheck::rights).sum() > MAX_RIGHTS) {
+            throw forbidden(
+                    write,
+                    "granting more than "
+                            + MAX_RIGHTS
+                            + " combinations of verb, group, resource and name needs the verb escalate or bind");
+        }
+        UserInfo user = write.context().user();
+        List<PolicyRule> missing = held.lacking(wanted);
         if (missing.isEmpty()) {
             return;
         }
@@ -109,10 +147,14 @@ public final class EscalationCheck {
                         + PolicyRule.goList(user.groups())
                         + ") is attempting to grant RBAC permissions not currently held:\n"
                         + String.join("\n", texts);
-        if (!errors.isEmpty()) {
+        if (!held.lostRoles().isEmpty()) {
+            List<String> errors =
+                    held.lostRoles().stream()
+                            .map(role -> write.resource() + " " + GoQuote.of(role) + " not found")
+                            .toList();
             message += "; resolution errors: [" + Aggregate.text(errors) + "]";
         }
-        throw ApiException.forbidden(resource, name, message);
+        throw forbidden(write, message);
     }
 
     /** Joins rules that differ only in their verbs. */

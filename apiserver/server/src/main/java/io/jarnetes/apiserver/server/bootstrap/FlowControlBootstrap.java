@@ -1,31 +1,21 @@
 package io.jarnetes.apiserver.server.bootstrap;
 
+import io.jarnetes.apiserver.server.registry.rules.FlowDefaults;
 import io.jarnetes.kubemodel.Trees;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Priority levels and flow schemas of API priority and fairness ({@code flowcontrol.json}). */
+/** Priority levels and flow schemas of API priority and fairness ({@link FlowDefaults}). */
 final class FlowControlBootstrap {
 
     static final String GROUP = "flowcontrol.apiserver.k8s.io";
     private static final String LEVELS = "prioritylevelconfigurations";
     private static final String SCHEMAS = "flowschemas";
     private static final String AUTOUPDATE = "apf.kubernetes.io/autoupdate-spec";
-    private static final Set<String> MANDATORY = Set.of("exempt", "catch-all");
-
-    /** Reads numbers as stored objects have them, so that specs can be compared. */
-    private static final JsonMapper MAPPER =
-            JsonMapper.builder().enable(DeserializationFeature.USE_LONG_FOR_INTS).build();
 
     private final Seeder seeder;
     private final Clock clock;
@@ -36,7 +26,7 @@ final class FlowControlBootstrap {
     }
 
     void run() {
-        JsonNode specs = specs();
+        JsonNode specs = FlowDefaults.specs();
         seeder.all(
                 List.of(
                         () ->
@@ -80,7 +70,7 @@ final class FlowControlBootstrap {
      */
     void keep() {
         run();
-        JsonNode specs = specs();
+        JsonNode specs = FlowDefaults.specs();
         keep(LEVELS, objects(specs, LEVELS, "PriorityLevelConfiguration"));
         keep(SCHEMAS, objects(specs, SCHEMAS, "FlowSchema"));
     }
@@ -95,7 +85,7 @@ final class FlowControlBootstrap {
             if (there != null
                     && !adjustable
                     && !Trees.same(there.path("spec"), spec)
-                    && (MANDATORY.contains(name) || isAutoUpdated(there))) {
+                    && (FlowDefaults.MANDATORY.contains(name) || isAutoUpdated(there))) {
                 seeder.update(
                         GROUP,
                         resource,
@@ -116,14 +106,6 @@ final class FlowControlBootstrap {
         return mark.equals("true")
                 || (!mark.equals("false")
                         && Trees.number(object, 0, "metadata", "generation") == 1);
-    }
-
-    private static JsonNode specs() {
-        try (InputStream in = FlowControlBootstrap.class.getResourceAsStream("flowcontrol.json")) {
-            return MAPPER.readTree(in);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private static List<ObjectNode> objects(JsonNode specs, String resource, String kind) {

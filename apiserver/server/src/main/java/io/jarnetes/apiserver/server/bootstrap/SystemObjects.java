@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.bootstrap;
 
 import io.jarnetes.apiserver.schema.ApiGroup;
 import io.jarnetes.apiserver.schema.ResourceTable;
+import io.jarnetes.apiserver.server.registry.services.AddressRange;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Lease;
 import java.time.Instant;
@@ -67,7 +68,9 @@ final class SystemObjects {
 
     static ObjectNode serviceCidr(List<String> cidrs) {
         ObjectNode cidr = object(NETWORKING + "/v1", "ServiceCIDR", "", "kubernetes");
-        cidrs.forEach(Trees.child(cidr, "spec").putArray("cidrs")::add);
+        cidrs.stream()
+                .map(range -> AddressRange.parse(range).toString())
+                .forEach(Trees.child(cidr, "spec").putArray("cidrs")::add);
         return cidr;
     }
 

@@ -7,19 +7,39 @@ import org.jspecify.annotations.Nullable;
 /** Collects the errors in an object. */
 public final class FieldErrors {
 
+    /** Ends a list that got too large. Many errors can each show the same large value. */
+    public static final FieldError TOO_MANY =
+            new FieldError(FieldError.Type.TOO_MANY, "<nil>", null, "further errors are not shown");
+
+    private static final int MAX_CHARACTERS = 1 << 20;
+
+    private long characters;
     private final List<FieldError> errors = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
 
     public void add(FieldError error) {
-        errors.add(error);
+        if (hasRoom()) {
+            errors.add(error);
+            characters += error.toString().length();
+        }
+    }
+
+    /** Whether another error fits; if not, the list gets its end. */
+    private boolean hasRoom() {
+        if (characters > MAX_CHARACTERS && !errors.getLast().equals(TOO_MANY)) {
+            errors.add(TOO_MANY);
+        }
+        return characters <= MAX_CHARACTERS;
     }
 
     public void required(String field, String detail) {
-        errors.add(FieldError.required(field, detail));
+        add(FieldError.required(field, detail));
     }
 
     public void invalid(String field, @Nullable Object value, String detail) {
-        errors.add(FieldError.invalid(field, value, detail));
+        if (hasRoom()) {
+            add(FieldError.invalid(field, value, detail));
+        }
     }
 
     /** Adds one error for each message. */
@@ -28,19 +48,25 @@ public final class FieldErrors {
     }
 
     public void forbidden(String field, String detail) {
-        errors.add(FieldError.forbidden(field, detail));
+        add(FieldError.forbidden(field, detail));
     }
 
     public void notSupported(String field, @Nullable Object value, List<String> supported) {
-        errors.add(FieldError.notSupported(field, value, supported));
+        if (hasRoom()) {
+            add(FieldError.notSupported(field, value, supported));
+        }
     }
 
     public void duplicate(String field, @Nullable Object value) {
-        errors.add(FieldError.duplicate(field, value));
+        if (hasRoom()) {
+            add(FieldError.duplicate(field, value));
+        }
     }
 
     public void notFound(String field, @Nullable Object value) {
-        errors.add(FieldError.notFound(field, value));
+        if (hasRoom()) {
+            add(FieldError.notFound(field, value));
+        }
     }
 
     /** Warns the client of something that is allowed for now. */

@@ -29,6 +29,13 @@ public interface Registry {
     /** Adds the store for a single version. */
     void register(GroupResource resource, String subresource, String version, Store store);
 
+    /** Puts a guard before a store, if the resource is served. */
+    default void guard(GroupResource resource, String subresource, WriteGuard guard) {
+        find(resource, subresource)
+                .ifPresent(
+                        store -> register(resource, subresource, new GuardedStore(store, guard)));
+    }
+
     /** Removes a resource with its subresources. */
     void unregister(GroupResource resource);
 }

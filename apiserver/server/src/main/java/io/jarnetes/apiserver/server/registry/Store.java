@@ -5,6 +5,7 @@ import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.storage.Listing;
 import io.jarnetes.apiserver.server.storage.ObjectWatch;
 import io.jarnetes.apiserver.server.storage.StoredObject;
+import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -34,6 +35,18 @@ public interface Store {
      */
     default StoredObject get(RequestContext context, String name, String resourceVersion) {
         throw ApiException.methodNotSupported(resource(), "get");
+    }
+
+    /** The newest state of an object, for the server's own use; empty if there is none. */
+    default Optional<ObjectNode> find(String namespace, String name) {
+        try {
+            return Optional.of(get(RequestContext.internal(namespace), name, "").tree());
+        } catch (ApiException e) {
+            if (!e.is("NotFound")) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     default Listing list(RequestContext context, ListOptions options) {

@@ -98,6 +98,9 @@ public final class Meta {
             return false;
         }
         if (a instanceof ObjectNode left && b instanceof ObjectNode right) {
+            if (differsInSelector(left, right)) {
+                return false;
+            }
             // Plain loops, because streams need several times as much stack for deep objects.
             for (Map.Entry<String, JsonNode> each : left.properties()) {
                 if (!semanticallyEqual(each.getValue(), right.get(each.getKey()))) {
@@ -126,6 +129,12 @@ public final class Meta {
             return a.longValue() == b.longValue();
         }
         return a.equals(b);
+    }
+
+    /** An empty selector selects everything, and a missing one nothing. */
+    private static boolean differsInSelector(ObjectNode left, ObjectNode right) {
+        return left.hasNonNull("labelSelector") != right.hasNonNull("labelSelector")
+                || left.hasNonNull("namespaceSelector") != right.hasNonNull("namespaceSelector");
     }
 
     private static boolean isEmpty(@Nullable JsonNode node) {

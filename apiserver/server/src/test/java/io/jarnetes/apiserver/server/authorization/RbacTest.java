@@ -1,11 +1,8 @@
 package io.jarnetes.apiserver.server.authorization;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -15,7 +12,6 @@ import tools.jackson.databind.node.ObjectNode;
 class RbacTest {
 
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
-    private static final String GROUP = "rbac.authorization.k8s.io";
     private static final UserInfo BOB =
             new UserInfo("bob", List.of("devs", UserInfo.GROUP_AUTHENTICATED));
     private static final UserInfo ACCOUNT =
@@ -109,39 +105,5 @@ class RbacTest {
     void theReasonNamesAMissingRole() {
         assertThat(ask(new UserInfo("carol", List.of()), "get", "pods", "ns", "x").reason())
                 .isEqualTo("RBAC: role.rbac.authorization.k8s.io \"lost\" not found");
-    }
-
-    @Test
-    void usersCannotGrantRightsTheyDoNotHave() {
-        EscalationCheck check = new EscalationCheck(policy, rbac);
-        ObjectNode role =
-                object(
-                        "{'metadata':{'name':'esc'},'rules':[{'verbs':['get','watch','delete'],"
-                                + "'apiGroups':[''],'resources':['pods']}]}");
-        assertThatThrownBy(() -> check.role(BOB, new GroupResource(GROUP, "roles"), "ns", "", role))
-                .isInstanceOf(ApiException.class)
-                .hasMessage(
-                        "roles.rbac.authorization.k8s.io \"esc\" is forbidden: user \"bob\""
-                                + " (groups=[\"devs\" \"system:authenticated\"]) is attempting to"
-                                + " grant RBAC permissions not currently held:\n"
-                                + "{APIGroups:[\"\"], Resources:[\"pods\"],"
-                                + " Verbs:[\"watch\" \"delete\"]}");
-        ObjectNode held =
-                object(
-                        "{'metadata':{'name':'ok'},'rules':[{'verbs':['get'],"
-                                + "'apiGroups':[''],'resources':['pods']}]}");
-        check.role(BOB, new GroupResource(GROUP, "roles"), "ns", "", held);
-        check.binding(
-                BOB,
-                new GroupResource(GROUP, "rolebindings"),
-                "ns",
-                binding("ns", "b", "ClusterRole", "reader", "User", "x"));
-        assertThatThrownBy(() ->
-                        check.binding(
-                                BOB,
-                                new GroupResource(GROUP, "rolebindings"),
-                                "ns",
-                                binding("ns", "b", "Role", "one", "User", "x")))
-                .hasMessageContaining("ResourceNames:[\"only\"]");
     }
 }

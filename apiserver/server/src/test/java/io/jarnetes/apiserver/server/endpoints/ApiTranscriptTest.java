@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Plays {@link ApiTranscript}s. {@code -Drewrite=URL} records the responses again from a new API
  * server of upstream's behind {@code kubectl proxy}, which runs with {@code
  * --authorization-mode=AlwaysAllow --service-cluster-ip-range=10.0.0.0/24} and every admission
- * plugin disabled.
+ * plugin disabled. {@code -Donly=TEXT} selects files by name.
  */
 class ApiTranscriptTest {
 
@@ -36,6 +36,7 @@ class ApiTranscriptTest {
     @TestFactory
     Stream<DynamicTest> conversations() throws IOException {
         return ApiTranscript.files().stream()
+                .filter(file -> file.toString().contains(System.getProperty("only", "")))
                 .map(file -> dynamicTest(file.getFileName().toString(), () -> play(file)));
     }
 
@@ -49,7 +50,12 @@ class ApiTranscriptTest {
         // that changes nothing else is written if the second has changed, and skipped otherwise.
         Clock clock = Clock.fixed(Instant.now(), ZoneOffset.UTC);
         try (TestApi api = new TestApi(new FakeEtcdKv(), clock)) {
-            List<String> said = requests(transcript.play(within(api)));
+            String played = transcript.play(within(api));
+            // Kept for a diff, because the assertion shows only the first difference.
+            Files.writeString(
+                    Files.createDirectories(Path.of("target/api")).resolve(file.getFileName()),
+                    played);
+            List<String> said = requests(played);
             List<String> wanted = requests(Files.readString(file));
             for (int i = 0; i < said.size(); i++) {
                 assertThat(said.get(i)).isEqualTo(wanted.get(i));

@@ -26,20 +26,26 @@ final class Conditions {
             ObjectNode object,
             @Nullable ObjectNode old,
             String key) {
-        String uid = Meta.uid(object);
-        String found = old == null ? "" : Meta.uid(old);
-        if (!uid.isEmpty() && !uid.equals(found)) {
+        checkStored(info, name, key, "UID", Meta.uid(object), old == null ? "" : Meta.uid(old));
+    }
+
+    /** Checks a precondition in the words of upstream's storage; an empty one always holds. */
+    static void checkStored(
+            ResourceInfo info, String name, String key, String what, String wanted, String found) {
+        if (!wanted.isEmpty() && !wanted.equals(found)) {
             throw ApiException.conflict(
                     info.resource(),
                     name,
                     "StorageError: invalid object, Code: 4, Key: "
                             + key
-                            + ", ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: UID"
-                            + " in precondition: "
-                            + uid
-                            + ", UID in object meta: "
-                            + found);
+                            + ", ResourceVersion: 0, AdditionalErrorMsg: "
+                            + failed(what, wanted, found));
         }
+    }
+
+    private static String failed(String what, String wanted, String found) {
+        return "Precondition failed: %s in precondition: %s, %s in object meta: %s"
+                .formatted(what, wanted, what, found);
     }
 
     /**
@@ -104,10 +110,8 @@ final class Conditions {
             return;
         }
         if (twoSteps) {
-            String why =
-                    "Precondition failed: %s in precondition: %s, %s in object meta: %s"
-                            .formatted(what, wanted, what, found);
-            throw ApiException.conflict(info.resource(), Meta.name(object), why);
+            throw ApiException.conflict(
+                    info.resource(), Meta.name(object), failed(what, wanted, found));
         }
         String since = what.equals("UID") ? "deleted and then recreated" : "modified";
         String why =

@@ -18,6 +18,7 @@ import io.jarnetes.apiserver.server.tree.Meta;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -118,29 +119,33 @@ final class Deleter {
 
     /**
      * Decides about an object that is already being deleted: another delete can only shorten its
-     * grace period.
+     * grace period. Null if it has none.
      */
     private UpdateStep.@Nullable Decision alreadyGraceful(
             ObjectNode object, DeleteOptions options, Progress progress) {
         long pending = Meta.deletionGracePeriod(object) instanceof Long left ? left : 0;
-        boolean gracefulKind = strategy.gracePeriodSeconds(object, null) != null;
-        if (!gracefulKind) {
+        if (pending == 0 || strategy.gracePeriodSeconds(object, null) == null) {
             return null;
         }
-        Long wanted = strategy.gracePeriodSeconds(object, options.gracePeriodSeconds());
-        boolean shorter =
-                options.gracePeriodSeconds() != null && wanted != null && wanted < pending;
-        if (!shorter || wanted == null) {
+        long asked = Objects.requireNonNullElse(options.gracePeriodSeconds(), pending);
+        long wanted = asked < 0 ? 1 : asked;
+        if (wanted >= pending) {
             progress.marked = true;
             return new UpdateStep.Keep(object);
         }
-        if (wanted > 0 || !Meta.finalizers(object).isEmpty()) {
-            setDeletion(object, deletionStart(object, pending), wanted);
-            progress.marked = true;
-            return new UpdateStep.Write(object, 0);
+        Instant start = deletionStart(object, pending);
+        Instant now = environment.clock().instant();
+        if (start.plusNanos(nanos(wanted)).isBefore(now)) {
+            // The time is over, but only a period of 0 may remove a pod without its kubelet.
+            wanted = Math.min(wanted, 1);
+            start = now.minusSeconds(wanted);
         }
-        setDeletion(object, deletionStart(object, pending), 0);
-        return new UpdateStep.Remove(object, false);
+        setDeletion(object, start, wanted);
+        Meta.setFinalizers(object, finalizers(object, options));
+        progress.marked = wanted > 0 || !Meta.finalizers(object).isEmpty();
+        return progress.marked
+                ? new UpdateStep.Write(object, 0)
+                : new UpdateStep.Remove(object, false);
     }
 
     private UpdateStep.Decision graceful(
@@ -178,12 +183,20 @@ final class Deleter {
     }
 
     private static Instant deletionStart(ObjectNode object, long pendingSeconds) {
-        return Instant.parse(Meta.text(object, "deletionTimestamp")).minusSeconds(pendingSeconds);
+        return Instant.parse(Meta.text(object, "deletionTimestamp"))
+                .minusNanos(nanos(pendingSeconds));
+    }
+
+    /**
+     * Overflows as Go's durations do, so that no grace period ends in a year that can't be read.
+     */
+    private static long nanos(long seconds) {
+        return seconds * 1_000_000_000L;
     }
 
     private static void setDeletion(ObjectNode object, Instant start, long seconds) {
         ObjectNode metadata = Meta.of(object);
-        metadata.put("deletionTimestamp", Environment.time(start.plusSeconds(seconds)));
+        metadata.put("deletionTimestamp", Environment.time(start.plusNanos(nanos(seconds))));
         metadata.put("deletionGracePeriodSeconds", seconds);
     }
 

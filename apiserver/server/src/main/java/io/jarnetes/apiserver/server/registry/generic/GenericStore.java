@@ -13,6 +13,7 @@ import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.UpdateFunction;
 import io.jarnetes.apiserver.server.registry.Updated;
+import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.storage.Lister;
 import io.jarnetes.apiserver.server.storage.Listing;
 import io.jarnetes.apiserver.server.storage.ObjectWatch;
@@ -21,6 +22,7 @@ import io.jarnetes.apiserver.server.storage.Selection;
 import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -87,6 +89,7 @@ public final class GenericStore implements Store {
         environment.defaulting().apply(object);
         preparation.matchNamespace(context, object);
         preparation.checkOpen(object);
+        Preparation.wipeSystemFields(object);
         preparation.noteWriter(context, object, null, "");
         admission.mutate(object, null);
         preparation.matchNamespace(context, object);
@@ -156,7 +159,7 @@ public final class GenericStore implements Store {
 
     @Override
     public StoredObject get(RequestContext context, String name, String resourceVersion) {
-        String key = storage.key(scope(context), name);
+        String key = key(context, name);
         StoredObject found =
                 guard(
                         name,
@@ -214,7 +217,7 @@ public final class GenericStore implements Store {
             AdmissionHook admission,
             Updater.BeforeUpdate before,
             String subresource) {
-        String key = storage.key(scope(context), name);
+        String key = key(context, name);
         return guard(
                 name,
                 () ->
@@ -234,8 +237,22 @@ public final class GenericStore implements Store {
      */
     public ObjectNode rawUpdate(
             RequestContext context, String name, UnaryOperator<ObjectNode> change) {
-        String key = storage.key(scope(context), name);
+        String key = key(context, name);
         return guard(name, () -> updater.rawUpdate(context, key, name, change));
+    }
+
+    /** Refuses a request that names another UID or resourceVersion than the stored object has. */
+    public void checkPreconditions(ObjectNode request, ObjectNode stored) {
+        String name = Meta.name(stored);
+        String key = storage.key(Meta.namespace(stored), name);
+        Conditions.checkStored(info, name, key, "UID", Meta.uid(request), Meta.uid(stored));
+        Conditions.checkStored(
+                info,
+                name,
+                key,
+                "ResourceVersion",
+                Meta.resourceVersion(request),
+                Meta.resourceVersion(stored));
     }
 
     /** The current time in the form that objects have. */
@@ -255,7 +272,7 @@ public final class GenericStore implements Store {
 
     private Deletion remove(
             RequestContext context, String name, DeleteOptions options, AdmissionHook admission) {
-        String key = storage.key(scope(context), name);
+        String key = key(context, name);
         return guard(name, () -> deleter.delete(context, key, name, options, admission));
     }
 
@@ -287,6 +304,25 @@ public final class GenericStore implements Store {
                 found.resourceVersion(),
                 found.continueToken(),
                 found.remainingItemCount());
+    }
+
+    /** Names also come from the bodies of requests, and one with a slash would be another's key. */
+    private String key(RequestContext context, String name) {
+        if (info.namespaced() && context.namespace().isEmpty()) {
+            throw ApiException.badRequest("Namespace parameter required.");
+        }
+        if (name.isEmpty()) {
+            throw ApiException.badRequest("Name parameter required.");
+        }
+        List<String> complaints = NameRules.pathSegment(name, false);
+        if (!complaints.isEmpty()) {
+            throw ApiException.badRequest(
+                    "Name parameter invalid: "
+                            + GoQuote.of(name)
+                            + ": "
+                            + String.join(";", complaints));
+        }
+        return storage.key(scope(context), name);
     }
 
     private String scope(RequestContext context) {

@@ -14,6 +14,8 @@ import java.util.Set;
  * @param returnsDeleted whether a delete returns the object instead of a Status
  * @param statusAtCreation whether a new object keeps the status that the client sent
  * @param dependents upstream's {@code DefaultGarbageCollectionPolicy}
+ * @param keepsStoredErrors whether an update may keep the errors that the stored object has; custom
+ *     resources and their definitions have finer rules for that
  */
 public record KindTraits(
         NameRule nameRule,
@@ -22,7 +24,8 @@ public record KindTraits(
         boolean unconditionalUpdate,
         boolean returnsDeleted,
         boolean statusAtCreation,
-        Dependents dependents) {
+        Dependents dependents,
+        boolean keepsStoredErrors) {
 
     /** What happens to the objects that a deleted one owns if the client doesn't say. */
     public enum Dependents {
@@ -180,7 +183,8 @@ public record KindTraits(
                     false,
                     false,
                     false,
-                    Dependents.DELETED);
+                    Dependents.DELETED,
+                    false);
 
     /** The traits of a built-in resource. */
     public static KindTraits of(GroupResource resource) {
@@ -196,6 +200,7 @@ public record KindTraits(
                 !CONDITIONAL_UPDATE.contains(name),
                 RETURNS_DELETED.contains(name),
                 STATUS_AT_CREATION.contains(name),
-                DEPENDENTS.getOrDefault(name, Dependents.DELETED));
+                DEPENDENTS.getOrDefault(name, Dependents.DELETED),
+                !resource.group().equals("apiextensions.k8s.io"));
     }
 }

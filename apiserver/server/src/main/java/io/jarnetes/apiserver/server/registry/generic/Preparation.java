@@ -9,6 +9,7 @@ import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -54,14 +55,22 @@ final class Preparation {
         }
     }
 
-    /** Sets the fields that only the server may set, whatever the client sent. */
+    /** Removes the fields that only the server may set, so that admission doesn't trust them. */
+    static void wipeSystemFields(ObjectNode object) {
+        Meta.of(object)
+                .remove(
+                        List.of(
+                                "creationTimestamp",
+                                "uid",
+                                "deletionTimestamp",
+                                "deletionGracePeriodSeconds",
+                                "selfLink"));
+    }
+
+    /** Sets those fields for a new object, whatever admission has put there. */
     void systemFields(ObjectNode object) {
-        ObjectNode metadata = Meta.of(object);
-        metadata.put("creationTimestamp", environment.now());
-        metadata.put("uid", environment.uid());
-        metadata.remove("deletionTimestamp");
-        metadata.remove("deletionGracePeriodSeconds");
-        metadata.remove("selfLink");
+        wipeSystemFields(object);
+        Meta.of(object).put("creationTimestamp", environment.now()).put("uid", environment.uid());
     }
 
     /**
@@ -89,6 +98,7 @@ final class Preparation {
         if (generation != Generation.NONE && generation != Generation.RAISED) {
             Meta.of(object).put("generation", 1);
         }
+        DisabledFields.drop(info.resource(), object, null);
         strategy.prepareForCreate(context, object);
         FieldErrors errors = new FieldErrors();
         MetaValidation.validate(object, info.namespaced(), info.traits().nameRule(), errors);
@@ -108,19 +118,30 @@ final class Preparation {
         if (info.hasStatus()) {
             Meta.copyField(old, object, "status");
         }
+        DisabledFields.drop(info.resource(), object, old);
         strategy.prepareForUpdate(context, object, old);
         raiseGeneration(object, old);
-        keepSystemFields(metadata, before);
-        FieldErrors errors = new FieldErrors();
-        MetaValidation.validateUpdate(object, old, errors);
-        strategy.validateFinalizers(object, errors);
-        strategy.validateUpdate(object, old, errors);
-        errors.warnings().forEach(context.warnings());
-        refuse(object, errors);
+        finishUpdate(context, object, old, strategy::validateUpdate);
         strategy.warnings(object, old).forEach(context.warnings());
     }
 
-    static void keepSystemFields(ObjectNode metadata, ObjectNode before) {
+    /** Restores the server's own metadata, and refuses an update that is invalid. */
+    void finishUpdate(RequestContext context, ObjectNode object, ObjectNode old, UpdateRules own) {
+        keepSystemFields(Meta.of(object), Meta.of(old));
+        UpdateRules rules =
+                (now, before, found) -> {
+                    MetaValidation.validateUpdate(now, before, found);
+                    strategy.validateFinalizers(now, found);
+                    own.validate(now, before, found);
+                };
+        FieldErrors errors = new FieldErrors();
+        (info.traits().keepsStoredErrors() ? rules.onlyNewErrors() : rules)
+                .validate(object, old, errors);
+        errors.warnings().forEach(context.warnings());
+        refuse(object, errors);
+    }
+
+    private static void keepSystemFields(ObjectNode metadata, ObjectNode before) {
         metadata.remove("selfLink");
         if (metadata.path("uid").asString("").isEmpty()) {
             Meta.copyField(before, metadata, "uid");

@@ -8,6 +8,8 @@ import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.registry.UpdateFunction;
 import io.jarnetes.apiserver.server.registry.Updated;
+import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
@@ -111,12 +113,7 @@ public final class ScaleStore implements Store {
         }
         ObjectNode scale = change.apply(old.deepCopy());
         admission.mutate(scale, old);
-        long wanted = scale.path("spec").path("replicas").asLong(0);
-        if (wanted < 0) {
-            FieldErrors errors = new FieldErrors();
-            errors.invalid("spec.replicas", wanted, "must be greater than or equal to 0");
-            throw ApiException.invalid("autoscaling", "Scale", Meta.name(parent), errors.all());
-        }
+        validate(scale, parent);
         String uid = Meta.uid(scale);
         if (!uid.isEmpty() && !uid.equals(Meta.uid(old))) {
             throw ApiException.conflict(
@@ -132,11 +129,20 @@ public final class ScaleStore implements Store {
             throw ApiException.conflict(
                     resource(), Meta.name(parent), ApiException.OBJECT_MODIFIED);
         }
-        replicas.want(parent, wanted);
+        replicas.want(parent, scale.path("spec").path("replicas").asLong(0));
         if (owned) {
             ScaleOwners.settle(parent, scale);
         }
         return parent;
+    }
+
+    private static void validate(ObjectNode scale, ObjectNode parent) {
+        FieldErrors errors = new FieldErrors();
+        MetaValidation.validateAgain(scale, errors);
+        Field.of(scale, errors).at("spec").at("replicas").nonNegative();
+        if (!errors.isEmpty()) {
+            throw ApiException.invalid("autoscaling", "Scale", Meta.name(parent), errors.all());
+        }
     }
 
     private ObjectNode scaleOf(ObjectNode parent) {

@@ -1,13 +1,11 @@
 package io.jarnetes.apiserver.server.registry.generic;
 
 import io.jarnetes.apiserver.schema.GroupResource;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.registry.UpdateFunction;
 import io.jarnetes.apiserver.server.registry.Updated;
-import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.tree.Meta;
 import java.util.ArrayList;
@@ -32,16 +30,37 @@ public final class StatusStore implements Store {
     private final GenericStore store;
     private final String subresource;
     private final Restriction restriction;
+    private final UpdateRules rules;
 
+    /** A subresource that is validated as a change of the status. */
     public StatusStore(GenericStore store, String subresource, Restriction restriction) {
+        this(store, subresource, restriction, store.strategy()::validateStatusUpdate);
+    }
+
+    public StatusStore(
+            GenericStore store, String subresource, Restriction restriction, UpdateRules rules) {
         this.store = store;
         this.subresource = subresource;
         this.restriction = restriction;
+        this.rules = rules;
     }
 
     /** {@code status}: keeps everything except metadata and status as it is stored. */
     public static StatusStore status(GenericStore store) {
         return new StatusStore(store, "status", (context, object, old) -> keepBody(object, old));
+    }
+
+    /** Restores the metadata that users write. */
+    public static void keepMetadata(ObjectNode object, ObjectNode old) {
+        for (String field :
+                List.of(
+                        "labels",
+                        "annotations",
+                        "finalizers",
+                        "ownerReferences",
+                        "deletionTimestamp")) {
+            Meta.copyField(Meta.of(old), Meta.of(object), field);
+        }
     }
 
     /** Restores all fields except metadata and status. */
@@ -76,20 +95,9 @@ public final class StatusStore implements Store {
     }
 
     private void before(RequestContext context, ObjectNode object, ObjectNode old) {
-        ObjectNode metadata = Meta.of(object);
-        ObjectNode before = Meta.of(old);
-        Meta.copyField(before, metadata, "generation");
+        Meta.copyField(Meta.of(old), Meta.of(object), "generation");
         restriction.apply(context, object, old);
-        Preparation.keepSystemFields(metadata, before);
-        FieldErrors errors = new FieldErrors();
-        MetaValidation.validateUpdate(object, old, errors);
-        store.strategy().validateFinalizers(object, errors);
-        if (subresource.equals("status")) {
-            store.strategy().validateStatusUpdate(object, old, errors);
-        }
-        errors.warnings().forEach(context.warnings());
-        if (!errors.isEmpty()) {
-            throw store.info().invalid(Meta.name(object), errors);
-        }
+        DisabledFields.drop(resource(), object, old);
+        store.preparation().finishUpdate(context, object, old, rules);
     }
 }

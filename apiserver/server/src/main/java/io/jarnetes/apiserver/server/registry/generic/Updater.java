@@ -136,8 +136,10 @@ final class Updater {
         Conditions.checkUid(info, name, object, null, key);
         Meta.of(object).remove("resourceVersion");
         preparation.checkOpen(object);
+        Preparation.wipeSystemFields(object);
         preparation.noteWriter(context, object, null, "");
         admission.mutate(object, null);
+        preparation.matchNamespace(context, object);
         preparation.systemFields(object);
         reservations.add(strategy.reserve(context, object, null));
         preparation.beforeCreate(context, object);
@@ -166,6 +168,7 @@ final class Updater {
         Conditions.checkUpdate(info, object, old);
         preparation.noteWriter(context, object, old, subresource);
         admission.mutate(object, old);
+        preparation.matchNamespace(context, object);
         if (subresource.isEmpty()) {
             reservations.add(strategy.reserve(context, object, old));
         }

@@ -4,6 +4,8 @@ import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.rules.ApiServiceRules;
+import io.jarnetes.apiserver.server.registry.validation.Field;
+import java.util.List;
 import java.util.function.Supplier;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -45,5 +47,12 @@ final class ApiServiceStrategy implements Strategy {
                 .put("reason", "Local")
                 .put("status", "True")
                 .put("type", "Available");
+    }
+
+    @Override
+    public void validateStatusUpdate(ObjectNode service, ObjectNode old, FieldErrors errors) {
+        for (Field condition : Field.of(service, errors).at("status").at("conditions").items()) {
+            condition.at("status").is(List.of("True", "False", "Unknown"));
+        }
     }
 }

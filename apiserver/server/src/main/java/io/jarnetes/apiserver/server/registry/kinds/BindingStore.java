@@ -67,15 +67,7 @@ final class BindingStore implements Store {
 
     private ObjectNode assign(ObjectNode pod, ObjectNode binding) {
         String name = Meta.name(pod);
-        String uid = Meta.uid(binding);
-        if (!uid.isEmpty() && !uid.equals(Meta.uid(pod))) {
-            throw conflict(
-                    name,
-                    "Precondition failed: UID in precondition: "
-                            + uid
-                            + ", UID in object meta: "
-                            + Meta.uid(pod));
-        }
+        pods.checkPreconditions(binding, pod);
         if (Meta.deleting(pod)) {
             throw conflict(name, "pod " + name + " is being deleted, cannot be assigned to a host");
         }

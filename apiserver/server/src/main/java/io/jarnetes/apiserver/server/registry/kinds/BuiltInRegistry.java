@@ -10,13 +10,13 @@ import io.jarnetes.apiserver.server.registry.RegistryTable;
 import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.definitions.SchemaCheck;
+import io.jarnetes.apiserver.server.registry.devices.AdminAccess;
 import io.jarnetes.apiserver.server.registry.generic.GenericStore;
 import io.jarnetes.apiserver.server.registry.generic.KindTraits;
 import io.jarnetes.apiserver.server.registry.generic.ResourceInfo;
 import io.jarnetes.apiserver.server.registry.generic.ScaleStore;
 import io.jarnetes.apiserver.server.registry.generic.StatusStore;
 import io.jarnetes.apiserver.server.registry.pods.PodRules;
-import io.jarnetes.apiserver.server.registry.pods.PodStrategy;
 import io.jarnetes.apiserver.server.registry.pods.PodSubresources;
 import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
 import io.jarnetes.apiserver.server.registry.services.ClusterIps;
@@ -26,7 +26,6 @@ import io.jarnetes.apiserver.server.registry.services.ServiceStrategy;
 import io.jarnetes.apiserver.server.storage.ResourceStorage;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
-import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.LabelSelector;
 import java.util.HashMap;
 import java.util.Map;
@@ -160,7 +159,7 @@ public final class BuiltInRegistry {
     private void addSubresources(
             GroupResource name, ResourceDefinition definition, GenericStore store) {
         if (definition.subresource("status").isPresent()) {
-            registry.register(name, "status", status(name, store));
+            registry.register(name, "status", StatusStores.of(name, store, environment::now));
         }
         if (definition.subresource("scale").isPresent()) {
             registry.register(name, "scale", scale(name, store));
@@ -183,7 +182,10 @@ public final class BuiltInRegistry {
                             name,
                             "finalize",
                             new StatusStore(
-                                    store, "finalize", NamespaceStrategy::restrictFinalize));
+                                    store,
+                                    "finalize",
+                                    NamespaceStrategy::restrictFinalize,
+                                    NamespaceStrategy::validateFinalize));
             case "certificatesigningrequests.certificates.k8s.io" ->
                     registry.register(
                             name,
@@ -192,28 +194,12 @@ public final class BuiltInRegistry {
                                     store,
                                     "approval",
                                     CertificateConditions.approval(environment::now)));
+            case "resourceclaims.resource.k8s.io", "resourceclaimtemplates.resource.k8s.io" -> {
+                registry.guard(name, "", new AdminAccess(registry));
+                registry.guard(name, "status", new AdminAccess(registry));
+            }
             default -> {}
         }
-    }
-
-    private Store status(GroupResource name, GenericStore store) {
-        return switch (name.toString()) {
-            case "persistentvolumes" ->
-                    new StatusStore(store, "status", VolumePhases.changed(environment::now));
-            case "pods" -> new StatusStore(store, "status", PodStrategy::restrictStatus);
-            case "deployments.apps" ->
-                    new StatusStore(
-                            store,
-                            "status",
-                            (context, object, old) -> {
-                                StatusStore.keepBody(object, old);
-                                Meta.copyField(Meta.of(old), Meta.of(object), "labels");
-                            });
-            case "certificatesigningrequests.certificates.k8s.io" ->
-                    new StatusStore(
-                            store, "status", CertificateConditions.status(environment::now));
-            default -> StatusStore.status(store);
-        };
     }
 
     private static Store scale(GroupResource name, GenericStore store) {

@@ -4,13 +4,17 @@ import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.pki.SigningRequests;
+import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -20,6 +24,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class CertificateStrategy implements Strategy {
 
+    private static final int MAX_DOMAIN_BYTES = 253;
+    private static final int MAX_SIGNER_BYTES = 571;
     private static final List<String> USAGES =
             List.of(
                     "any",
@@ -92,12 +98,8 @@ final class CertificateStrategy implements Strategy {
                     "spec.signerName",
                     signer,
                     "the legacy signerName is not allowed via this API version");
-        } else if (signer.indexOf('/') < 0) {
-            errors.invalid(
-                    "spec.signerName",
-                    signer,
-                    "must be a fully qualified domain and path of the form"
-                            + " 'example.com/signer-name'");
+        } else {
+            signer(Field.of(request, errors).at("spec").at("signerName"));
         }
         JsonNode seconds = spec.path("expirationSeconds");
         if (seconds.isNumber() && seconds.asLong() < 600) {
@@ -124,5 +126,45 @@ final class CertificateStrategy implements Strategy {
                 errors.duplicate("spec.usages[" + i + "]", usages.path(i));
             }
         }
+    }
+
+    /** Rights to approve and sign are given by these names, or by their domain and a star. */
+    private static void signer(Field name) {
+        String[] parts = name.text().split("/", -1);
+        if (parts.length != 2) {
+            name.invalid(
+                    "must be a fully qualified domain and path of the form 'example.com/signer-name'");
+            return;
+        }
+        if (parts[0].length() > MAX_DOMAIN_BYTES) {
+            name.maxBytes(MAX_DOMAIN_BYTES);
+        }
+        name.errors()
+                .invalid(name.path(), parts[0], firstBadLabel(parts[0], NameRules::dns1123Label));
+        if (!parts[0].contains(".")) {
+            name.errors()
+                    .invalid(
+                            name.path(),
+                            parts[0],
+                            "should be a domain with at least two segments separated by dots");
+        }
+        name.errors()
+                .invalid(
+                        name.path(),
+                        parts[1],
+                        firstBadLabel(parts[1], NameRules::dns1123Subdomain));
+        name.maxBytes(MAX_SIGNER_BYTES);
+    }
+
+    private static List<String> firstBadLabel(String text, Function<String, List<String>> rule) {
+        for (String label : text.split("\\.", -1)) {
+            List<String> complaints = rule.apply(label);
+            if (!complaints.isEmpty()) {
+                return complaints.stream()
+                        .map(each -> "validating label " + GoQuote.of(label) + ": " + each)
+                        .toList();
+            }
+        }
+        return List.of();
     }
 }

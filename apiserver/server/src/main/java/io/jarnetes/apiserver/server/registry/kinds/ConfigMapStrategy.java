@@ -30,7 +30,7 @@ final class ConfigMapStrategy implements Strategy {
         for (Map.Entry<String, JsonNode> each : map.path("binaryData").properties()) {
             String key = each.getKey();
             errors.invalid("binaryData[" + key + "]", key, NameRules.configMapKey(key));
-            bytes += each.getValue().asString("").length() / 4 * 3L;
+            bytes += SecretStrategy.decodedBytes(each.getValue().asString(""));
         }
         if (bytes > MAX_BYTES) {
             errors.add(FieldError.tooLong("[]", MAX_BYTES));

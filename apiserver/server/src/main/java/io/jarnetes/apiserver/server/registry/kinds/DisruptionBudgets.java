@@ -53,8 +53,7 @@ final class DisruptionBudgets {
                         .items()) {
             ObjectNode budget = each.tree();
             LabelSelector selector = LabelSelector.of(budget.path("spec").path("selector"));
-            // Here an empty selector matches nothing, unlike in the controller.
-            if (!selector.isEverything() && selector.matches(labels)) {
+            if (selector.matches(labels)) {
                 found.add(budget);
             }
         }

@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.registry.kinds;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.ApiStatus;
+import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.DeleteOptions;
 import io.jarnetes.apiserver.server.registry.DeleteOptionsReader;
@@ -11,6 +12,7 @@ import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.registry.generic.GenericStore;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +48,7 @@ final class EvictionStore implements Store {
             throw ApiException.badRequest("name in URL does not match name in Eviction object");
         }
         admission.mutate(eviction, null);
+        refuseUnsafeDeletion(name, eviction);
         admission.validate(eviction, null);
         DeleteOptions options =
                 eviction.get("deleteOptions") instanceof ObjectNode given
@@ -54,6 +57,18 @@ final class EvictionStore implements Store {
         boolean dry = !eviction.path("deleteOptions").path("dryRun").isEmpty();
         evict(dry ? context.dry() : context, name, options);
         return new ApiStatus(201, "", "", null).toTree();
+    }
+
+    private static void refuseUnsafeDeletion(String name, ObjectNode eviction) {
+        String option = "ignoreStoreReadErrorWithClusterBreakingPotential";
+        if (Trees.flag(eviction, "deleteOptions", option)) {
+            FieldError error =
+                    FieldError.invalid(
+                            "deleteOptions." + option,
+                            true,
+                            "can not be set for pod eviction, try after removing the option");
+            throw ApiException.invalid("policy", "Eviction", name, List.of(error));
+        }
     }
 
     private void evict(RequestContext context, String name, DeleteOptions options) {

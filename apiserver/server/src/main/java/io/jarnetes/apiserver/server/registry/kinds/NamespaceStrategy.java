@@ -3,6 +3,8 @@ package io.jarnetes.apiserver.server.registry.kinds;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
@@ -62,16 +64,21 @@ final class NamespaceStrategy implements Strategy {
 
     @Override
     public void validate(ObjectNode namespace, FieldErrors errors) {
-        for (JsonNode each : namespace.path("spec").path("finalizers")) {
-            String name = each.asString("");
-            errors.invalid("spec.finalizers", name, NameRules.qualifiedName(name));
-            if (!name.equals(FINALIZER) && !name.contains("/")) {
-                errors.invalid(
-                        "spec.finalizers",
-                        name,
-                        "name is neither a standard finalizer name nor is it fully qualified");
-            }
-        }
+        Field finalizers = Field.of(namespace, errors).at("spec").at("finalizers");
+        finalizers.items().forEach(each -> finalizer(each.called(finalizers.path())));
+    }
+
+    static void validateFinalize(ObjectNode namespace, ObjectNode old, FieldErrors errors) {
+        Field.of(namespace, errors)
+                .at("spec")
+                .at("finalizers")
+                .items()
+                .forEach(NamespaceStrategy::finalizer);
+    }
+
+    private static void finalizer(Field name) {
+        name.follows(NameRules::qualifiedName);
+        name.follows(MetaValidation::knownFinalizer);
     }
 
     @Override

@@ -35,6 +35,11 @@ record PhaseStrategy(Strategy rules, BiConsumer<ObjectNode, JsonNode> settle) im
      */
     static void settleSources(ObjectNode claim, JsonNode old) {
         ObjectNode spec = Trees.child(claim, "spec");
+        if (!Trees.text(spec, "dataSourceRef", "namespace").isEmpty()
+                && !Trees.present(old, "spec", "dataSourceRef")) {
+            // The feature gate for sources in other namespaces is off.
+            spec.remove("dataSourceRef");
+        }
         JsonNode source = spec.path("dataSource");
         String kind = source.path("kind").asString("");
         String group = source.path("apiGroup").asString("");

@@ -1,12 +1,10 @@
 package io.jarnetes.apiserver.server.registry.kinds;
 
-import io.jarnetes.apiserver.schema.codec.DecodeException;
-import io.jarnetes.apiserver.schema.codec.MediaType;
-import io.jarnetes.apiserver.schema.codec.RawTree;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.validation.EmbeddedJson;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
@@ -66,7 +64,7 @@ final class SecretStrategy implements Strategy {
                     "data[" + each.getKey() + "]",
                     each.getKey(),
                     NameRules.configMapKey(each.getKey()));
-            bytes += each.getValue().asString("").length() / 4 * 3L;
+            bytes += decodedBytes(each.getValue().asString(""));
         }
         if (bytes > MAX_BYTES) {
             errors.add(FieldError.tooLong("data", MAX_BYTES));
@@ -111,12 +109,17 @@ final class SecretStrategy implements Strategy {
     }
 
     private static void json(JsonNode base64, String at, FieldErrors errors) {
-        try {
-            RawTree.read(Base64.getDecoder().decode(base64.asString("")), MediaType.JSON);
-        } catch (DecodeException e) {
-            String why = String.valueOf(e.getMessage());
-            errors.invalid(at, "<secret contents redacted>", why.replaceFirst("^.*error: ", ""));
-        }
+        byte[] text = Base64.getDecoder().decode(base64.asString(""));
+        errors.invalid(
+                at,
+                "<secret contents redacted>",
+                EmbeddedJson.read(text, "map[string]interface {}").complaints());
+    }
+
+    /** The number of bytes that a text in Base64 stands for. */
+    static long decodedBytes(String base64) {
+        int padding = base64.indexOf('=', Math.max(0, base64.length() - 2));
+        return (padding < 0 ? base64.length() : padding) * 3L / 4;
     }
 
     @Override

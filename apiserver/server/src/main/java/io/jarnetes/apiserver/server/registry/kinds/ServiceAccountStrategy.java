@@ -1,17 +1,27 @@
 package io.jarnetes.apiserver.server.registry.kinds;
 
+import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * ServiceAccounts: warns of the deprecated annotation that limits pods to the account's secrets.
- */
+/** ServiceAccounts: references to secrets have only a name, so they stay in the namespace. */
 final class ServiceAccountStrategy implements Strategy {
 
     private static final String ENFORCE = "kubernetes.io/enforce-mountable-secrets";
+
+    @Override
+    public void prepareForCreate(RequestContext context, ObjectNode account) {
+        Trees.objects(account, "secrets").forEach(secret -> secret.retain("name"));
+    }
+
+    @Override
+    public void prepareForUpdate(RequestContext context, ObjectNode account, ObjectNode old) {
+        prepareForCreate(context, account);
+    }
 
     @Override
     public List<String> warnings(ObjectNode account, @Nullable ObjectNode old) {

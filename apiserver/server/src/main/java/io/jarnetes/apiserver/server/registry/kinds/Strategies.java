@@ -30,7 +30,7 @@ final class Strategies {
     Strategies(Strategy services, PodRules pods, SchemaCheck defaults, Supplier<String> now) {
         byResource.putAll(CheckedStrategies.all(pods));
         byResource.put("services", services);
-        byResource.put("pods", new PodStrategy(pods));
+        byResource.put("pods", new PodStrategy(pods, now));
         byResource.put("namespaces", new NamespaceStrategy());
         byResource.put("serviceaccounts", new ServiceAccountStrategy());
         byResource.put("secrets", new SecretStrategy());

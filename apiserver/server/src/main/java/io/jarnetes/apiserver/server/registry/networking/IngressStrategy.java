@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.registry.networking;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.IpAddress;
 import io.jarnetes.apiserver.server.registry.validation.LoadBalancerStatus;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
@@ -106,7 +107,7 @@ public final class IngressStrategy implements Strategy {
     private static void rule(JsonNode rule, String at, FieldErrors errors) {
         String host = text(rule, "host");
         if (!host.isEmpty()) {
-            if (IpAddress.bytes(host) != null) {
+            if (IpAddress.sloppy(host) != null) {
                 errors.invalid(at + ".host", host, "must be a DNS name, not an IP address");
             }
             host(host, at + ".host", errors);
@@ -172,9 +173,10 @@ public final class IngressStrategy implements Strategy {
                         NameRules.dns1123Subdomain(group.asString()));
             }
             for (String field : List.of("kind", "name")) {
-                if (text(backend.path("resource"), field).isEmpty()) {
-                    errors.required(at + ".resource." + field, "");
-                }
+                new Field(backend, at, errors)
+                        .at("resource")
+                        .at(field)
+                        .needed(name -> NameRules.pathSegment(name, false));
             }
         } else if (service) {
             service(backend.path("service"), at, errors);

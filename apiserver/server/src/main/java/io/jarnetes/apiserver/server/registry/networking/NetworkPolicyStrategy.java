@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.registry.networking;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.services.AddressRange;
+import io.jarnetes.apiserver.server.registry.validation.AddressRules;
 import io.jarnetes.apiserver.server.registry.validation.AddressWarnings;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
@@ -130,12 +131,12 @@ public final class NetworkPolicyStrategy implements Strategy {
             errors.required(at + ".cidr", "");
             return;
         }
-        List<String> complaints = NameRules.cidr(cidr);
-        errors.invalid(at + ".cidr", cidr, NameRules.strictCidr(cidr));
+        List<String> complaints = AddressRules.cidr(cidr);
+        errors.invalid(at + ".cidr", cidr, complaints);
         JsonNode excepts = block.path("except");
         for (int i = 0; complaints.isEmpty() && i < excepts.size(); i++) {
             String except = excepts.path(i).asString("");
-            List<String> wrong = NameRules.cidr(except);
+            List<String> wrong = AddressRules.cidr(except);
             errors.invalid(at + ".except[" + i + "]", except, wrong);
             if (wrong.isEmpty()
                     && !AddressRange.parse(cidr).strictlyContains(AddressRange.parse(except))) {

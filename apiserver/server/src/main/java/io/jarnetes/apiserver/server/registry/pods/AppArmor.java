@@ -11,8 +11,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** AppArmor profiles of a new pod: fills the field from the old annotation. */
 final class AppArmor {
 
-    private static final String PREFIX = "container.apparmor.security.beta.kubernetes.io/";
-    private static final String LOCALHOST = "localhost/";
+    static final String PREFIX = "container.apparmor.security.beta.kubernetes.io/";
+    static final String LOCALHOST = "localhost/";
 
     private AppArmor() {}
 

@@ -1,9 +1,10 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.kubemodel.Trees;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
@@ -70,17 +71,21 @@ final class Checks {
         }
     }
 
-    static void noBacksteps(String path, String at, FieldErrors errors) {
-        if (Arrays.asList(path.split("/", -1)).contains("..")) {
-            errors.invalid(at, path, "must not contain '..'");
-        }
+    /** All containers of a pod's spec, init containers first. */
+    static List<Field> containers(Field spec) {
+        List<Field> all = new ArrayList<>(spec.at("initContainers").items());
+        all.addAll(spec.at("containers").items());
+        all.addAll(spec.at("ephemeralContainers").items());
+        return all;
     }
 
-    /** A path below another directory: relative and without {@code ..}. */
-    static void descending(String path, String at, FieldErrors errors) {
-        if (path.startsWith("/")) {
-            errors.invalid(at, path, "must be a relative path");
+    /** The item of a list with this name; a missing node if there is none. */
+    static JsonNode named(JsonNode list, String name) {
+        for (JsonNode each : list) {
+            if (Trees.text(each, "name").equals(name)) {
+                return each;
+            }
         }
-        noBacksteps(path, at, errors);
+        return list.path(-1);
     }
 }

@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.kubemodel.Trees;
 import java.util.HashSet;
@@ -12,12 +12,9 @@ import tools.jackson.databind.JsonNode;
 /** Containers and init containers. */
 final class ContainerRules {
 
-    private static final List<String> PULL = List.of("Always", "IfNotPresent", "Never");
+    static final List<String> PULL = List.of("Always", "IfNotPresent", "Never");
     private static final List<String> PROTOCOLS = List.of("SCTP", "TCP", "UDP");
     private static final List<String> MESSAGES = List.of("File", "FallbackToLogsOnError");
-    private static final List<String> RESIZABLE = List.of("cpu", "memory");
-    private static final List<String> RESIZE_RESTARTS = List.of("NotRequired", "RestartContainer");
-    private static final List<String> RESTART = List.of("Always", "Never", "OnFailure");
 
     private static final String NOT_FOR_EPHEMERAL = "cannot be set for an Ephemeral Container";
     private static final List<String> NOT_EPHEMERAL =
@@ -25,6 +22,8 @@ final class ContainerRules {
                     "ports",
                     "resources",
                     "resizePolicy",
+                    "restartPolicy",
+                    "restartPolicyRules",
                     "livenessProbe",
                     "readinessProbe",
                     "startupProbe",
@@ -64,7 +63,7 @@ final class ContainerRules {
                 errors.duplicate(at + ".name", Trees.text(each, "name"));
             }
             probes.validate(each, at, errors);
-            Checks.supported(each, at, "restartPolicy", RESTART, errors);
+            RestartRules.onExit(new Field(each, at, errors));
         }
         for (int i = 0; i < containers.size(); i++) {
             hostPorts(containers.path(i), list + "[" + i + "]", hostPorts);
@@ -93,7 +92,10 @@ final class ContainerRules {
                 errors.notFound(at + ".targetContainerName", target);
             }
             for (String field : NOT_EPHEMERAL) {
-                if (!each.path(field).isEmpty()) {
+                JsonNode value = each.path(field);
+                if (value.isArray() || field.equals("resources")
+                        ? !value.isEmpty()
+                        : each.hasNonNull(field)) {
                     errors.forbidden(at + "." + field, NOT_FOR_EPHEMERAL);
                 }
             }
@@ -115,7 +117,7 @@ final class ContainerRules {
             JsonNode each = containers.path(i);
             String at = list + "[" + i + "]";
             common(each, at);
-            Checks.supported(each, at, "restartPolicy", RESTART, errors);
+            RestartRules.onExit(new Field(each, at, errors));
             String name = Trees.text(each, "name");
             if (!name.isEmpty() && !names.add(name)) {
                 errors.duplicate(at + ".name", name);
@@ -126,6 +128,7 @@ final class ContainerRules {
                 probes.validate(each, at, errors);
             } else {
                 ProbeRules.forbid(each, at, errors);
+                RestartRules.neverOnResize(new Field(each, at, errors).at("resizePolicy"));
             }
         }
     }
@@ -146,51 +149,15 @@ final class ContainerRules {
         volumes.devices(container, at + ".volumeDevices", errors);
         Checks.oneOf(container, at, "imagePullPolicy", PULL, errors);
         ResourceRules.validate(container.path("resources"), at + ".resources", errors);
-        claims(container.path("resources").path("claims"), at + ".resources.claims");
-        for (JsonNode policy : container.path("resizePolicy")) {
-            // Upstream's error names the list, not its item.
-            resizePolicy(policy, at + ".resizePolicy");
-        }
+        Field field = new Field(container, at, errors);
+        PodClaims.ofContainer(field.at("resources").at("claims"), spec);
+        RestartRules.onResize(field.at("resizePolicy"), spec);
         JsonNode security = container.path("securityContext");
         if (!allowPrivileged && security.path("privileged").asBoolean(false)) {
-            errors.forbidden(at + ".securityContext.privileged", "disallowed by cluster policy");
+            errors.forbidden(at + ".securityContext.privileged", Field.BY_POLICY);
         }
         SecurityRules.container(
                 security, spec.path("hostUsers").asBoolean(true), at + ".securityContext", errors);
-    }
-
-    private void claims(JsonNode claims, String path) {
-        List<String> known =
-                spec.path("resourceClaims")
-                        .valueStream()
-                        .map(each -> Trees.text(each, "name"))
-                        .toList();
-        for (int i = 0; i < claims.size(); i++) {
-            String name = Trees.text(claims.path(i), "name");
-            if (!known.contains(name)) {
-                String which = known.isEmpty() ? " which is empty" : "";
-                errors.add(
-                        FieldError.notFound(path + "[" + i + "]", name)
-                                .with(
-                                        "must be one of the names in pod.spec.resourceClaims"
-                                                + which));
-            }
-        }
-    }
-
-    private void resizePolicy(JsonNode policy, String path) {
-        String resource = Trees.text(policy, "resourceName");
-        if (resource.isEmpty()) {
-            errors.required(path, "");
-        } else if (!RESIZABLE.contains(resource)) {
-            errors.notSupported(path, resource, RESIZABLE);
-        }
-        String restart = Trees.text(policy, "restartPolicy");
-        if (restart.isEmpty()) {
-            errors.required(path, "");
-        } else if (!RESIZE_RESTARTS.contains(restart)) {
-            errors.notSupported(path, restart, RESIZE_RESTARTS);
-        }
     }
 
     private void ports(JsonNode ports, String path) {

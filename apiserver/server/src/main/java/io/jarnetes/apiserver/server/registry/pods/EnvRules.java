@@ -1,7 +1,9 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
+import io.jarnetes.apiserver.server.registry.validation.PathRules;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import java.util.Locale;
@@ -107,6 +109,7 @@ final class EnvRules {
         }
         if (Trees.present(from, "fileKeyRef")) {
             sources++;
+            file(new Field(from, at, errors).at("fileKeyRef"));
         }
         if (sources == 0) {
             errors.invalid(
@@ -118,6 +121,31 @@ final class EnvRules {
             errors.invalid(at, "", "may not be specified when `value` is not empty");
         } else if (sources > 1) {
             errors.invalid(at, "", "may not have more than one field specified at a time");
+        }
+    }
+
+    private static void file(Field selector) {
+        selector.at("key")
+                .needed(key -> NAME.matcher(key).matches() ? List.of() : List.of(NAME_ERROR));
+        selector.at("volumeName").needed(NameRules::dns1123Label);
+        selector.at("path").needed(PathRules::noBacksteps);
+    }
+
+    /** Checks that variables are only read from files that the pod has written itself. */
+    static void fileVolumes(Field spec) {
+        for (Field container : Checks.containers(spec)) {
+            for (Field variable : container.at("env").items()) {
+                if (!Trees.present(variable.value(), "valueFrom", "fileKeyRef")) {
+                    continue;
+                }
+                Field name = variable.at("valueFrom").at("fileKeyRef").at("volumeName");
+                JsonNode volume = Checks.named(spec.value().path("volumes"), name.text());
+                if (volume.isMissingNode()) {
+                    name.errors().notFound(name.path(), name.text());
+                } else if (!volume.hasNonNull("emptyDir")) {
+                    name.invalid("referenced volume must be of type emptyDir");
+                }
+            }
         }
     }
 

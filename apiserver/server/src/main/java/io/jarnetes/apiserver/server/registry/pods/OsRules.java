@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -80,7 +81,7 @@ final class OsRules {
     }
 
     /** Host processes: either all containers of a pod are such, or none. */
-    static void hostProcesses(JsonNode spec, String path, FieldErrors errors) {
+    static void hostProcesses(JsonNode spec, String path, boolean allowed, FieldErrors errors) {
         JsonNode common = hostProcess(spec);
         int[] counts = new int[2];
         containers(
@@ -114,6 +115,9 @@ final class OsRules {
                     path + ".hostNetwork",
                     false,
                     "hostNetwork must be true if pod contains any hostProcess containers");
+        }
+        if (!allowed) {
+            errors.forbidden(path, "hostProcess containers are " + Field.BY_POLICY);
         }
     }
 

@@ -102,7 +102,7 @@ final class PathWarnings {
 
     private void check(String volume, String described, List<File> files) {
         for (int i = 0; i < files.size(); i++) {
-            for (int j = 0; j < i; j++) {
+            for (int j = 0; j < i && warnings.size() < PodWarnings.MAX_CONFLICTS; j++) {
                 if (files.get(i).overlaps(files.get(j))) {
                     warnings.add(
                             "volume "

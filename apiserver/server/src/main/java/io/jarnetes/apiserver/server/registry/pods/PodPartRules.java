@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
@@ -11,7 +12,6 @@ import tools.jackson.databind.node.ObjectNode;
 /** The rules for changing a pod by {@code pods/ephemeralcontainers} and {@code pods/resize}. */
 public final class PodPartRules {
 
-    private static final List<String> RESIZABLE = List.of("cpu", "memory");
     private static final List<String> LISTS = List.of("containers", "initContainers");
 
     private PodPartRules() {}
@@ -21,7 +21,7 @@ public final class PodPartRules {
         String path = "spec.ephemeralContainers";
         for (JsonNode before : old.path("ephemeralContainers")) {
             String name = Trees.text(before, "name");
-            JsonNode now = named(spec.path("ephemeralContainers"), name);
+            JsonNode now = Checks.named(spec.path("ephemeralContainers"), name);
             if (now.isMissingNode()) {
                 errors.forbidden(
                         path,
@@ -37,50 +37,77 @@ public final class PodPartRules {
         }
     }
 
-    private static JsonNode named(JsonNode containers, String name) {
-        for (JsonNode each : containers) {
-            if (Trees.text(each, "name").equals(name)) {
-                return each;
-            }
-        }
-        return containers.path(-1);
-    }
-
     /** Only requests and limits of cpu and memory can change, and none can be removed. */
     public static void resize(ObjectNode pod, ObjectNode old, FieldErrors errors) {
         JsonNode spec = pod.path("spec");
         JsonNode before = old.path("spec");
+        String qos = Trees.text(old, "status", "qosClass");
+        if (!qos.equals(PodQos.of(spec))) {
+            errors.invalid("spec", qos, "Pod QOS Class may not change as a result of resizing");
+        }
         if (!supported(old.path("status"))) {
             errors.forbidden("spec", "Pod running on node without support for resize");
         }
+        Field field = new Field(spec, "spec", errors);
+        podLevel(field, before.path("resources"));
         boolean same = true;
         for (String list : LISTS) {
             same &= sameContainers(spec.path(list), before.path(list), "spec." + list, errors);
         }
-        if (!same) {
+        if (same) {
+            containers(field, before);
+        }
+    }
+
+    private static void podLevel(Field spec, JsonNode old) {
+        Field resources = spec.at("resources");
+        if (!resources.set() && !old.isEmpty()) {
+            resources.forbidden("pod-level resources cannot be removed");
             return;
         }
-        for (String list : List.of("initContainers", "containers")) {
-            for (int i = 0; i < spec.path(list).size(); i++) {
-                JsonNode container = spec.path(list).path(i);
-                boolean fixed = list.equals("initContainers") && !restartable(container);
-                if (!fixed) {
-                    removed(
-                            container.path("resources"),
-                            before.path(list).path(i).path("resources"),
-                            "spec." + list + "[" + i + "].resources",
-                            errors);
-                }
+        removed(resources, old, "pod-level resource ");
+        if (!Meta.semanticallyEqual(fixed(resources.value()), fixed(old))) {
+            spec.forbidden("only cpu and memory resources are mutable at pod-level");
+        }
+    }
+
+    private static void containers(Field spec, JsonNode old) {
+        for (String list : LISTS.reversed()) {
+            int i = 0;
+            for (Field container : spec.at(list).items()) {
+                removed(
+                        container.at("resources"),
+                        old.path(list).path(i++).path("resources"),
+                        "resource ");
             }
         }
-        for (String list : LISTS) {
-            for (int i = 0; i < spec.path(list).size(); i++) {
-                container(
-                        spec.path(list).path(i),
-                        before.path(list).path(i),
-                        list.equals("initContainers") ? i : -1,
-                        errors);
+        int i = 0;
+        for (JsonNode container : spec.value().path("containers")) {
+            if (!onlyResized(container, old.path("containers").path(i++))) {
+                spec.forbidden("only cpu and memory resources are mutable");
             }
+        }
+        int j = 0;
+        for (Field container : spec.at("initContainers").items()) {
+            initContainer(container, old.path("initContainers").path(j++));
+        }
+    }
+
+    private static void initContainer(Field container, JsonNode old) {
+        if (!onlyResized(container.value(), old)) {
+            container.forbidden(
+                    "only cpu and memory resources for init or sidecar containers are mutable");
+        }
+        boolean restarts =
+                old.path("resizePolicy")
+                        .valueStream()
+                        .anyMatch(each ->
+                                Trees.text(each, "restartPolicy").equals("RestartContainer"));
+        if (restarts
+                && !Trees.text(old, "restartPolicy").equals("Always")
+                && !Meta.semanticallyEqual(container.value(), old)) {
+            container.forbidden(
+                    "non-sidecar init containers with a resize policy of RestartContainer cannot be resized");
         }
     }
 
@@ -95,10 +122,6 @@ public final class PodPartRules {
             }
         }
         return true;
-    }
-
-    private static boolean restartable(JsonNode container) {
-        return Trees.text(container, "restartPolicy").equals("Always");
     }
 
     private static boolean sameContainers(
@@ -120,57 +143,33 @@ public final class PodPartRules {
         return same;
     }
 
-    private static void removed(JsonNode now, JsonNode before, String path, FieldErrors errors) {
+    private static void removed(Field resources, JsonNode old, String what) {
         for (String kind : List.of("requests", "limits")) {
-            boolean gone =
-                    RESIZABLE.stream()
-                            .anyMatch(name ->
-                                    before.path(kind).has(name) && !now.path(kind).has(name));
-            if (gone) {
-                errors.forbidden(path + "." + kind, "resource " + kind + " cannot be removed");
+            if (!resources
+                    .value()
+                    .path(kind)
+                    .propertyNames()
+                    .containsAll(old.path(kind).propertyNames())) {
+                resources.at(kind).forbidden(what + kind + " cannot be removed");
             }
         }
     }
 
-    /**
-     * @param init the index of an init container; -1 for other containers
-     */
-    private static void container(JsonNode now, JsonNode before, int init, FieldErrors errors) {
-        if (init >= 0 && !restartable(now)) {
-            if (!Meta.semanticallyEqual(now, before)) {
-                errors.forbidden("spec", "resources for non-sidecar init containers are immutable");
-            }
-            return;
-        }
-        ObjectNode settled = ((ObjectNode) now).deepCopy();
-        for (String kind : List.of("limits", "requests")) {
-            keep(settled, (ObjectNode) before, kind);
-        }
-        if (!Meta.semanticallyEqual(settled, before)) {
-            errors.forbidden(
-                    init < 0 ? "spec" : "spec.initContainers[" + init + "]",
-                    init < 0
-                            ? "only cpu and memory resources are mutable"
-                            : "only cpu and memory resources for init or sidecar containers are"
-                                    + " mutable");
-        }
+    /** The subresource has already restored all other fields of the container. */
+    private static boolean onlyResized(JsonNode container, JsonNode old) {
+        return Meta.semanticallyEqual(container.get("resizePolicy"), old.get("resizePolicy"))
+                && Meta.semanticallyEqual(
+                        fixed(container.path("resources")), fixed(old.path("resources")));
     }
 
-    /**
-     * Copies cpu and memory from the old container to the new one, so that the comparison ignores
-     * them.
-     */
-    private static void keep(ObjectNode now, ObjectNode before, String kind) {
-        JsonNode had = before.path("resources").path(kind);
-        ObjectNode list = Trees.child(Trees.child(now, "resources"), kind);
-        list.remove(RESIZABLE);
-        for (String name : RESIZABLE) {
-            if (had.has(name)) {
-                list.set(name, had.get(name));
+    /** Requests and limits without those that can change. */
+    private static JsonNode fixed(JsonNode resources) {
+        JsonNode copy = resources.deepCopy();
+        for (JsonNode list : copy) {
+            if (list instanceof ObjectNode amounts) {
+                amounts.remove(RestartRules.RESIZABLE);
             }
         }
-        if (list.isEmpty()) {
-            Trees.child(now, "resources").remove(kind);
-        }
+        return copy;
     }
 }

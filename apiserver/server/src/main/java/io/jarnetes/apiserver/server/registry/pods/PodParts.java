@@ -1,21 +1,13 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import tools.jackson.databind.JsonNode;
 
 /** Rules of pods that other kinds use, too. */
 public final class PodParts {
 
     private PodParts() {}
-
-    /** Checks the source of a volume, of the type that its field names. */
-    public static void volumeSource(String type, JsonNode source, String path, FieldErrors errors) {
-        VolumeRules.type(type, source, path, errors);
-    }
-
-    public static void nodeSelector(JsonNode selector, String path, FieldErrors errors) {
-        SchedulingRules.nodeSelector(selector, path, errors);
-    }
 
     public static void tolerations(JsonNode tolerations, String path, FieldErrors errors) {
         SchedulingRules.tolerations(tolerations, path, errors);
@@ -39,5 +31,20 @@ public final class PodParts {
     /** Whether limits of this resource may exceed the requests. */
     public static boolean mayBeOvercommitted(String resource) {
         return ResourceRules.overcommits(resource);
+    }
+
+    /** Checks the amount of a resource. */
+    public static void amount(String resource, Field amount) {
+        ResourceRules.amount(resource, amount);
+    }
+
+    /** Whether a resource is a number of objects, such as {@code pods}. */
+    public static boolean isCount(String resource) {
+        return ResourceRules.COUNTS.contains(resource);
+    }
+
+    /** Whether a name is valid for a resource of a device. */
+    public static boolean isExtended(String resource) {
+        return ResourceRules.isExtended(resource);
     }
 }

@@ -1,16 +1,17 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
+import io.jarnetes.kubemodel.Quantity;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /** A pod's quality of service class, from its containers' requests and limits. */
-final class PodQos {
+public final class PodQos {
 
     private static final List<String> RESOURCES = List.of("cpu", "memory");
 
     private PodQos() {}
 
-    static String of(JsonNode spec) {
+    public static String of(JsonNode spec) {
         JsonNode podLevel = spec.path("resources");
         if (present(podLevel)) {
             return guaranteed(podLevel) ? "Guaranteed" : "Burstable";
@@ -45,7 +46,8 @@ final class PodQos {
             JsonNode limit = resources.path("limits").path(name);
             JsonNode request = resources.path("requests").path(name);
             boolean same =
-                    request.isMissingNode() || request.asString("").equals(limit.asString(""));
+                    request.isMissingNode()
+                            || Quantity.at(request).compareTo(Quantity.at(limit)) == 0;
             if (isZero(limit) || !same) {
                 return false;
             }

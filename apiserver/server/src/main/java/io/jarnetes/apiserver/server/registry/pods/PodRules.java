@@ -1,11 +1,13 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -17,9 +19,6 @@ public final class PodRules {
             List.of("ClusterFirstWithHostNet", "ClusterFirst", "Default", "None");
     private static final List<String> PREEMPTION = List.of("PreemptLowerPriority", "Never");
     private static final List<String> OS = List.of("linux", "windows");
-    private static final int MAX_NAMESERVERS = 3;
-    private static final int MAX_SEARCHES = 32;
-    private static final int MAX_SEARCH_CHARACTERS = 2048;
 
     private final boolean allowPrivileged;
 
@@ -31,8 +30,9 @@ public final class PodRules {
     }
 
     /** Checks a new pod. */
-    public void validateCreate(JsonNode spec, FieldErrors errors) {
-        validatePod(spec, errors);
+    public void validateCreate(JsonNode pod, FieldErrors errors) {
+        validatePod(pod, errors);
+        JsonNode spec = pod.path("spec");
         if (!spec.path("ephemeralContainers").isEmpty()) {
             errors.forbidden("spec.ephemeralContainers", "cannot be set on create");
         }
@@ -40,11 +40,16 @@ public final class PodRules {
             errors.forbidden(
                     "spec.nodeName", "cannot be set until all schedulingGates have been cleared");
         }
+        PodAnnotations.matchFields(
+                pod.path("metadata").path("annotations"), new Field(spec, "spec", errors));
     }
 
     /** Checks a new or changed pod. */
-    public void validatePod(JsonNode spec, FieldErrors errors) {
-        validateSpec(spec, "spec", true, errors);
+    public void validatePod(JsonNode pod, FieldErrors errors) {
+        JsonNode spec = pod.path("spec");
+        Field whole = Field.of(pod, errors);
+        PodAnnotations.validate(whole.at("metadata").at("annotations"), whole.at("spec"));
+        validateSpec(spec, "spec", pod, errors);
         if (Trees.text(spec, "serviceAccountName").isEmpty()) {
             tokens(spec.path("volumes"), errors);
         }
@@ -95,7 +100,10 @@ public final class PodRules {
         MetaValidation.labels(Trees.map(metadata.path("labels")), path + ".labels", errors);
         MetaValidation.annotations(
                 Trees.map(metadata.path("annotations")), path + ".annotations", errors);
-        validateSpec(template.path("spec"), path + ".spec", false, errors);
+        Field spec = new Field(template, path, errors).at("spec");
+        PodAnnotations.validate(new Field(metadata, path, errors).at("annotations"), spec);
+        validateSpec(spec.value(), spec.path(), null, errors);
+        PodAnnotations.matchFields(metadata.path("annotations"), spec);
         if (!template.path("spec").path("ephemeralContainers").isEmpty()) {
             errors.forbidden(
                     path + ".spec.ephemeralContainers",
@@ -103,40 +111,60 @@ public final class PodRules {
         }
     }
 
-    private void validateSpec(JsonNode spec, String path, boolean isPod, FieldErrors errors) {
-        VolumeRules volumes = new VolumeRules(spec.path("volumes"), path + ".volumes", errors);
+    /**
+     * @param pod the pod that has the spec; null for a template
+     */
+    private void validateSpec(
+            JsonNode spec, String path, @Nullable JsonNode pod, FieldErrors errors) {
+        Field field = new Field(spec, path, errors);
+        VolumeRules volumes =
+                new VolumeRules(
+                        spec.path("volumes"),
+                        pod == null ? null : Trees.name(pod),
+                        path + ".volumes",
+                        errors);
+        PodClaims.ofPod(field.at("resourceClaims"), pod != null && PodAnnotations.isMirror(pod));
         new ContainerRules(spec, volumes, allowPrivileged, errors).validate(path);
         ResourceRules.ofPod(spec, path, errors);
-        hostNetwork(spec, path, isPod, errors);
-        hostUsers(spec, path, errors);
+        hostNetwork(spec, path, pod != null, errors);
         Checks.oneOf(spec, path, "restartPolicy", RESTART, errors);
         Checks.oneOf(spec, path, "dnsPolicy", DNS, errors);
         MetaValidation.labels(Trees.map(spec.path("nodeSelector")), path + ".nodeSelector", errors);
         SecurityRules.pod(spec, path + ".securityContext", errors);
         SchedulingRules.affinity(spec.path("affinity"), path + ".affinity", errors);
-        dnsConfig(spec, path + ".dnsConfig", errors);
-        JsonNode gates = spec.path("readinessGates");
-        for (int i = 0; i < gates.size(); i++) {
-            String type = Trees.text(gates.path(i), "conditionType");
-            errors.invalid(
-                    path + ".readinessGates[" + i + "].conditionType",
-                    type,
-                    NameRules.qualifiedName(type));
+        DnsRules.dnsConfig(spec, path + ".dnsConfig", errors);
+        for (Field gate : field.at("readinessGates").items()) {
+            gate.at("conditionType").follows(NameRules::qualifiedName);
         }
         SchedulingRules.gates(spec.path("schedulingGates"), path + ".schedulingGates", errors);
         SchedulingRules.topology(
                 spec.path("topologySpreadConstraints"),
                 path + ".topologySpreadConstraints",
                 errors);
-        OsRules.hostProcesses(spec, path, errors);
+        OsRules.hostProcesses(spec, path, allowPrivileged, errors);
+        hostUsers(field);
+        DnsRules.hostnameOverride(field);
         names(spec, path, errors);
         SchedulingRules.tolerations(spec.path("tolerations"), path + ".tolerations", errors);
-        hostAliases(spec.path("hostAliases"), path + ".hostAliases", errors);
-        name(spec, path, "priorityClassName", NameRules::dns1123Subdomain, errors);
-        name(spec, path, "runtimeClassName", NameRules::dns1123Subdomain, errors);
-        Checks.supported(spec, path, "preemptionPolicy", PREEMPTION, errors);
+        DnsRules.hostAliases(spec.path("hostAliases"), path + ".hostAliases", errors);
+        classes(field);
         if (Trees.present(spec, "os")) {
             os(spec, path, errors);
+        }
+        EnvRules.fileVolumes(field);
+    }
+
+    /** The classes of priority and runtime, and the fields that admission copies from them. */
+    private static void classes(Field spec) {
+        spec.at("priorityClassName").unlessEmpty(NameRules::dns1123Subdomain);
+        spec.at("runtimeClassName").ifSet(NameRules::dns1123Subdomain);
+        if (spec.at("preemptionPolicy").set()) {
+            spec.at("preemptionPolicy").oneOf(PREEMPTION);
+        }
+        Field overhead = spec.at("overhead");
+        if (overhead.set()) {
+            ResourceRules.validate(
+                    Trees.object().set("limits", overhead.value()), overhead.path(), spec.errors());
         }
     }
 
@@ -180,13 +208,20 @@ public final class PodRules {
         }
     }
 
-    private static void hostUsers(JsonNode spec, String path, FieldErrors errors) {
-        if (spec.path("hostUsers").asBoolean(true)) {
+    private static void hostUsers(Field spec) {
+        if (spec.value().path("hostUsers").asBoolean(true)) {
             return;
         }
-        for (String field : List.of("hostNetwork", "hostPID", "hostIPC")) {
-            if (spec.path(field).asBoolean(false)) {
-                errors.forbidden(path + "." + field, "when `hostUsers` is false");
+        String why = "when `hostUsers` is false";
+        // Upstream's errors have two of the names with a capital letter.
+        for (String shown : List.of("hostNetwork", "HostPID", "HostIPC")) {
+            if (spec.at("h" + shown.substring(1)).flag()) {
+                spec.at(shown).forbidden(why);
+            }
+        }
+        for (Field container : Checks.containers(spec)) {
+            if (!container.at("volumeDevices").empty()) {
+                container.at("volumeDevices").forbidden(why);
             }
         }
     }
@@ -211,84 +246,10 @@ public final class PodRules {
         }
     }
 
-    private static void dnsConfig(JsonNode spec, String at, FieldErrors errors) {
-        JsonNode config = spec.path("dnsConfig");
-        JsonNode servers = config.path("nameservers");
-        if (Trees.text(spec, "dnsPolicy").equals("None")) {
-            if (!config.isObject()) {
-                errors.required(at, "must provide `dnsConfig` when `dnsPolicy` is None");
-                return;
-            }
-            if (servers.isEmpty()) {
-                errors.required(
-                        at + ".nameservers",
-                        "must provide at least one DNS nameserver when `dnsPolicy` is None");
-                return;
-            }
-        }
-        if (servers.size() > MAX_NAMESERVERS) {
-            errors.invalid(
-                    at + ".nameservers",
-                    servers,
-                    "must not have more than " + MAX_NAMESERVERS + " nameservers");
-        }
-        for (int i = 0; i < servers.size(); i++) {
-            String server = servers.path(i).asString("");
-            errors.invalid(at + ".nameservers[" + i + "]", server, NameRules.ip(server));
-        }
-        searches(config.path("searches"), at + ".searches", errors);
-        JsonNode options = config.path("options");
-        for (int i = 0; i < options.size(); i++) {
-            if (Trees.text(options.path(i), "name").isEmpty()) {
-                errors.required(at + ".options[" + i + "]", "must not be empty");
-            }
-        }
-    }
-
-    private static void searches(JsonNode searches, String at, FieldErrors errors) {
-        if (searches.size() > MAX_SEARCHES) {
-            errors.invalid(
-                    at, searches, "must not have more than " + MAX_SEARCHES + " search paths");
-        }
-        if (String.join(" ", Trees.texts(searches)).length() > MAX_SEARCH_CHARACTERS) {
-            errors.invalid(
-                    at,
-                    searches,
-                    "must not have more than "
-                            + MAX_SEARCH_CHARACTERS
-                            + " characters (including spaces) in the search list");
-        }
-        for (int i = 0; i < searches.size(); i++) {
-            String search = searches.path(i).asString("");
-            if (!search.equals(".")) {
-                String bare =
-                        search.endsWith(".") ? search.substring(0, search.length() - 1) : search;
-                // Search domains may also contain underscores.
-                boolean fine = NameRules.dns1123Subdomain(bare.replace('_', 'a')).isEmpty();
-                errors.invalid(
-                        at + "[" + i + "]",
-                        bare,
-                        fine ? List.of() : NameRules.underscoredSubdomain(bare));
-            }
-        }
-    }
-
-    private static void hostAliases(JsonNode aliases, String path, FieldErrors errors) {
-        for (int i = 0; i < aliases.size(); i++) {
-            String at = path + "[" + i + "]";
-            String ip = Trees.text(aliases.path(i), "ip");
-            errors.invalid(at + ".ip", ip, NameRules.ip(ip));
-            JsonNode names = aliases.path(i).path("hostnames");
-            for (int j = 0; j < names.size(); j++) {
-                String name = names.path(j).asString("");
-                errors.invalid(
-                        at + ".hostnames[" + j + "]", name, NameRules.dns1123Subdomain(name));
-            }
-        }
-    }
-
-    /** Checks that an update changes only fields that can change. */
+    /** Checks a changed pod, and that only fields have changed that can. */
     public void validateUpdate(ObjectNode pod, ObjectNode old, FieldErrors errors) {
+        validatePod(pod, errors);
+        PodAnnotations.validateUpdate(Field.of(pod, errors), old);
         PodUpdateRules.validate(pod, old, errors);
     }
 }

@@ -5,7 +5,12 @@ import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -14,8 +19,13 @@ import tools.jackson.databind.node.ObjectNode;
 public final class PodStrategy implements Strategy {
 
     private final PodRules rules;
+    private final Supplier<String> now;
 
-    public PodStrategy(PodRules rules) {
+    /**
+     * @param now returns the current time in the form of {@code metav1.Time}
+     */
+    public PodStrategy(PodRules rules, Supplier<String> now) {
+        this.now = now;
         this.rules = rules;
     }
 
@@ -28,11 +38,12 @@ public final class PodStrategy implements Strategy {
             condition.put("type", "PodScheduled");
             condition.put("status", "False");
             condition.putNull("lastProbeTime");
-            condition.putNull("lastTransitionTime");
+            condition.put("lastTransitionTime", now.get());
             condition.put("reason", "SchedulingGated");
             condition.put("message", "Scheduling is blocked due to non-empty scheduling gates");
         }
         status.put("qosClass", PodQos.of(pod.path("spec")));
+        LabelKeys.merge(pod);
         AppArmor.settle(context, pod);
     }
 
@@ -43,8 +54,32 @@ public final class PodStrategy implements Strategy {
         Meta.copyField(Meta.of(old), Meta.of(pod), "ownerReferences");
         ObjectNode status = Trees.child(pod, "status");
         settleAddresses(status);
+        keepGenerations(status, old.path("status"));
         if (status.path("qosClass").asString("").isEmpty() && old.path("status").isObject()) {
             Meta.copyField(Trees.child(old, "status"), status, "qosClass");
+        }
+    }
+
+    /** Clients that don't know observedGeneration leave it out, and must not erase it by that. */
+    private static void keepGenerations(ObjectNode status, JsonNode old) {
+        keepGeneration(status, old);
+        Map<String, Deque<JsonNode>> before = new HashMap<>();
+        for (JsonNode condition : old.path("conditions")) {
+            before.computeIfAbsent(Trees.text(condition, "type"), type -> new ArrayDeque<>(1))
+                    .add(condition);
+        }
+        for (ObjectNode condition : Trees.objects(status, "conditions")) {
+            Deque<JsonNode> same = before.get(Trees.text(condition, "type"));
+            if (same != null && !same.isEmpty()) {
+                keepGeneration(condition, same.remove());
+            }
+        }
+    }
+
+    private static void keepGeneration(ObjectNode now, JsonNode old) {
+        String field = "observedGeneration";
+        if (now.path(field).asLong(0) == 0 && old.has(field)) {
+            now.set(field, old.get(field));
         }
     }
 
@@ -58,12 +93,12 @@ public final class PodStrategy implements Strategy {
 
     @Override
     public void validate(ObjectNode pod, FieldErrors errors) {
-        rules.validateCreate(pod.path("spec"), errors);
+        rules.validateCreate(pod, errors);
     }
 
     @Override
     public void validateUpdate(ObjectNode pod, ObjectNode old, FieldErrors errors) {
-        rules.validatePod(pod.path("spec"), errors);
+
         rules.validateUpdate(pod, old, errors);
     }
 
@@ -74,7 +109,8 @@ public final class PodStrategy implements Strategy {
 
     @Override
     public List<String> warnings(ObjectNode pod, @Nullable ObjectNode old) {
-        return PodWarnings.of(pod, "");
+        // After the creation, hardly anything that they are about can be changed.
+        return old == null ? PodWarnings.of(pod, "") : List.of();
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.registry.generic.GenericStore;
 import io.jarnetes.apiserver.server.registry.generic.StatusStore;
@@ -14,9 +16,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Limits {@code pods/ephemeralcontainers} and {@code pods/resize} to their parts of the spec. */
 public final class PodSubresources {
-
-    private static final List<String> KEPT_METADATA =
-            List.of("labels", "annotations", "finalizers", "ownerReferences");
 
     private final GenericStore pods;
     private final PodRules rules;
@@ -31,35 +30,42 @@ public final class PodSubresources {
                 pods,
                 "ephemeralcontainers",
                 (context, pod, old) -> {
+                    if (PodAnnotations.isMirror(old)) {
+                        throw refused(old, "static pods do not support ephemeral containers");
+                    }
                     ObjectNode mine = Trees.child(pod, "spec");
                     ObjectNode spec = Trees.child(old, "spec").deepCopy();
                     Meta.copyField(mine, spec, "ephemeralContainers");
                     restore(pod, old, spec);
-                    FieldErrors errors = new FieldErrors();
-                    rules.validatePod(spec, errors);
-                    PodPartRules.ephemeralContainers(spec, old.path("spec"), errors);
-                    refuse(pod, errors);
-                });
+                },
+                this::validateEphemeralContainers);
+    }
+
+    private void validateEphemeralContainers(ObjectNode pod, ObjectNode old, FieldErrors errors) {
+        rules.validatePod(pod, errors);
+        PodPartRules.ephemeralContainers(pod.path("spec"), old.path("spec"), errors);
     }
 
     public Store resize() {
         return new StatusStore(
-                pods,
-                "resize",
-                (context, pod, old) -> {
-                    restore(pod, old, resized(Trees.child(pod, "spec"), Trees.child(old, "spec")));
-                    FieldErrors errors = new FieldErrors();
-                    rules.validatePod(pod.path("spec"), errors);
-                    String before = old.path("status").path("qosClass").asString("");
-                    if (!before.equals(PodQos.of(pod.path("spec")))) {
-                        errors.invalid(
-                                "spec",
-                                before,
-                                "Pod QOS Class may not change as a result of resizing");
-                    }
-                    PodPartRules.resize(pod, old, errors);
-                    refuse(pod, errors);
-                });
+                pods, "resize", PodSubresources::restrictResize, this::validateResize);
+    }
+
+    private static void restrictResize(RequestContext context, ObjectNode pod, ObjectNode old) {
+        if (PodAnnotations.isMirror(old)) {
+            throw refused(old, "static pods cannot be resized");
+        }
+        if (Trees.text(old, "spec", "os", "name").equals("windows")) {
+            throw refused(old, "windows pods cannot be resized");
+        }
+        restore(pod, old, resized(Trees.child(pod, "spec"), Trees.child(old, "spec")));
+    }
+
+    private void validateResize(ObjectNode pod, ObjectNode old, FieldErrors errors) {
+        rules.validatePod(pod, errors);
+        if (!pod.path("spec").equals(old.path("spec"))) {
+            PodPartRules.resize(pod, old, errors);
+        }
     }
 
     /**
@@ -68,6 +74,7 @@ public final class PodSubresources {
      */
     private static ObjectNode resized(ObjectNode mine, ObjectNode before) {
         ObjectNode spec = before.deepCopy();
+        Meta.copyField(mine, spec, "resources");
         for (String list : List.of("containers", "initContainers")) {
             JsonNode now = mine.path(list);
             if (now.size() != before.path(list).size()) {
@@ -92,15 +99,14 @@ public final class PodSubresources {
     private static void restore(ObjectNode pod, ObjectNode old, ObjectNode spec) {
         pod.set("spec", spec);
         Meta.copyField(old, pod, "status");
-        KEPT_METADATA.forEach(field -> Meta.copyField(Meta.of(old), Meta.of(pod), field));
+        StatusStore.keepMetadata(pod, old);
         if (!Meta.semanticallyEqual(spec, old.path("spec"))) {
             Meta.of(pod).put("generation", Meta.generation(old) + 1);
         }
     }
 
-    private static void refuse(ObjectNode pod, FieldErrors errors) {
-        if (!errors.isEmpty()) {
-            throw ApiException.invalid("", "Pod", Meta.name(pod), errors.all());
-        }
+    private static ApiException refused(ObjectNode pod, String why) {
+        return ApiException.invalid(
+                "", "Pod", Meta.name(pod), List.of(FieldError.forbidden("[]", why)));
     }
 }

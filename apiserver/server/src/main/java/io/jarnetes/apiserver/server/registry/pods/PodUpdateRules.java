@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.tree.Meta;
@@ -33,6 +34,7 @@ final class PodUpdateRules {
         gates(mine.path("schedulingGates"), theirs.path("schedulingGates"), errors);
         if (!theirs.path("schedulingGates").isEmpty()) {
             nodeSelector(mine, theirs, errors);
+            nodeAffinity(mine, theirs, errors);
         }
         graceOfOne(mine, theirs);
         for (String field : List.of("activeDeadlineSeconds", "tolerations", "schedulingGates")) {
@@ -145,10 +147,67 @@ final class PodUpdateRules {
         Meta.copyField(theirs, mine, "nodeSelector");
     }
 
+    /** The same for node affinity. A node has to match only one term, so none can be added. */
+    private static void nodeAffinity(ObjectNode mine, ObjectNode theirs, FieldErrors errors) {
+        Field terms =
+                new Field(mine, "spec", errors)
+                        .at("affinity")
+                        .at("nodeAffinity")
+                        .at(SchedulingRules.REQUIRED)
+                        .at("nodeSelectorTerms");
+        JsonNode before =
+                Trees.at(
+                        theirs,
+                        "affinity",
+                        "nodeAffinity",
+                        SchedulingRules.REQUIRED,
+                        "nodeSelectorTerms");
+        List<Field> now = terms.items();
+        if (!before.isEmpty() && before.size() != now.size()) {
+            terms.invalidAs(
+                    "NodeSelectorTerm",
+                    "no additions/deletions to non-empty NodeSelectorTerms list are allowed");
+        } else {
+            for (int i = 0; i < before.size(); i++) {
+                if (!narrows(now.get(i).value(), before.get(i))) {
+                    now.get(i)
+                            .invalidAs(
+                                    "NodeSelectorTerm",
+                                    "only additions are allowed (no mutations or deletions)");
+                }
+            }
+        }
+        copyNodeAffinity(theirs, mine);
+    }
+
+    private static boolean narrows(JsonNode term, JsonNode old) {
+        for (String list : List.of("matchExpressions", "matchFields")) {
+            for (int i = 0; i < old.path(list).size(); i++) {
+                if (!Meta.semanticallyEqual(old.path(list).path(i), term.path(list).path(i))) {
+                    return false;
+                }
+            }
+        }
+        // An empty term matches no node, so any requirement would widen it.
+        return !Meta.semanticallyEqual(old, null) || Meta.semanticallyEqual(term, null);
+    }
+
     private static void graceOfOne(ObjectNode mine, ObjectNode theirs) {
         String field = "terminationGracePeriodSeconds";
         if (theirs.path(field).asLong(0) < 0 && mine.path(field).asLong(0) == 1) {
             Meta.copyField(theirs, mine, field);
+        }
+    }
+
+    /** Gives one spec of a pod the node affinity of another, so that a comparison ignores it. */
+    private static void copyNodeAffinity(JsonNode from, ObjectNode to) {
+        ObjectNode affinity = Trees.child(to, "affinity");
+        Meta.copyField(
+                from.get("affinity") instanceof ObjectNode other ? other : Trees.object(),
+                affinity,
+                "nodeAffinity");
+        if (affinity.isEmpty() && !from.has("affinity")) {
+            to.remove("affinity");
         }
     }
 }

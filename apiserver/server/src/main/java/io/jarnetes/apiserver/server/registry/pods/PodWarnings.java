@@ -2,8 +2,8 @@ package io.jarnetes.apiserver.server.registry.pods;
 
 import io.jarnetes.apiserver.server.registry.validation.AddressWarnings;
 import io.jarnetes.apiserver.server.registry.validation.FractionalBytes;
-import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.registry.validation.NodeLabels;
+import io.jarnetes.apiserver.server.registry.validation.NodeSelectorRules;
 import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,6 +16,9 @@ import tools.jackson.databind.JsonNode;
 
 /** Warnings about pods and pod templates that are valid, but look like mistakes. */
 public final class PodWarnings {
+
+    /** Each pair of ports or paths can conflict, so a large pod could have billions of warnings. */
+    static final int MAX_CONFLICTS = 100;
 
     private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
     private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
@@ -113,35 +116,16 @@ public final class PodWarnings {
         String at = path + "spec.affinity.nodeAffinity.";
         JsonNode terms = affinity.path(REQUIRED).path("nodeSelectorTerms");
         for (int i = 0; i < terms.size(); i++) {
-            term(terms.path(i), at + REQUIRED + ".nodeSelectorTerms[" + i + "]", false);
+            NodeSelectorRules.warn(
+                    terms.path(i),
+                    at + REQUIRED + ".nodeSelectorTerms[" + i + "]",
+                    false,
+                    warnings);
         }
         for (int i = 0; i < affinity.path(PREFERRED).size(); i++) {
             JsonNode preference = affinity.path(PREFERRED).path(i).path("preference");
-            term(preference, at + PREFERRED + "[" + i + "].preference", true);
-        }
-    }
-
-    /**
-     * Checks one term of node affinity.
-     *
-     * @param values whether its values are checked here; validation does that only for required
-     *     terms
-     */
-    private void term(JsonNode term, String at, boolean values) {
-        for (int i = 0; i < term.path("matchExpressions").size(); i++) {
-            JsonNode expression = term.path("matchExpressions").path(i);
-            String here = at + ".matchExpressions[" + i + "].";
-            String key = expression.path("key").asString("");
-            String message = NodeLabels.deprecation(key);
-            if (!message.isEmpty()) {
-                warnings.add(here + "key: " + key + " is " + message);
-            }
-            for (int j = 0; values && j < expression.path("values").size(); j++) {
-                String value = expression.path("values").path(j).asString("");
-                for (String why : NameRules.labelValue(value)) {
-                    warnings.add(here + "values[" + j + "]: " + value + " is invalid, " + why);
-                }
-            }
+            NodeSelectorRules.warn(
+                    preference, at + PREFERRED + "[" + i + "].preference", true, warnings);
         }
     }
 
@@ -184,7 +168,7 @@ public final class PodWarnings {
             }
             i++;
         }
-        String seccomp = "seccomp.security.alpha.kubernetes.io/pod";
+        String seccomp = PodAnnotations.POD_SECCOMP;
         if (!spec.path("securityContext").hasNonNull("seccompProfile")
                 && metadata.path("annotations").has(seccomp)) {
             warnings.add(annotation(seccomp) + SECCOMP);
@@ -232,11 +216,11 @@ public final class PodWarnings {
 
     private void profiles(JsonNode container, String name) {
         JsonNode context = container.path("securityContext");
-        String seccomp = "container.seccomp.security.alpha.kubernetes.io/" + name;
+        String seccomp = PodAnnotations.CONTAINER_SECCOMP + name;
         if (!context.hasNonNull("seccompProfile") && metadata.path("annotations").has(seccomp)) {
             warnings.add(annotation(seccomp) + SECCOMP);
         }
-        String armor = "container.apparmor.security.beta.kubernetes.io/" + name;
+        String armor = AppArmor.PREFIX + name;
         if (!context.hasNonNull("appArmorProfile")
                 && !spec.path("securityContext").hasNonNull("appArmorProfile")
                 && metadata.path("annotations").has(armor)) {

@@ -48,6 +48,9 @@ final class PortWarnings {
                         + place.port.path("protocol").asString("");
         List<Place> others = byNumber.computeIfAbsent(key, each -> new ArrayList<>());
         for (Place other : others) {
+            if (warnings.size() >= PodWarnings.MAX_CONFLICTS) {
+                return;
+            }
             String how = conflict(place, other);
             if (!how.isEmpty()) {
                 warnings.add(place.path + ": " + how + " port definition with " + other.path);

@@ -1,11 +1,14 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
+import io.jarnetes.apiserver.schema.defaults.ContainerTotals;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -38,6 +41,19 @@ final class ResourceRules {
                     "persistentvolumeclaims",
                     "storage",
                     "requests.storage",
+                    "services.nodeports",
+                    "services.loadbalancers");
+
+    /** Resources that are counted, so their amounts must be whole numbers. */
+    static final Set<String> COUNTS =
+            Set.of(
+                    "pods",
+                    "resourcequotas",
+                    "services",
+                    "replicationcontrollers",
+                    "secrets",
+                    "configmaps",
+                    "persistentvolumeclaims",
                     "services.nodeports",
                     "services.loadbalancers");
 
@@ -82,23 +98,27 @@ final class ResourceRules {
         }
     }
 
+    /** The pod's amounts must cover those of its containers; of the limits only huge pages. */
+    private static void covers(JsonNode spec, Field resources, String kind) {
+        ContainerTotals.of(spec, kind)
+                .forEach((name, sum) -> {
+                    Field whole = resources.at(kind).key(name);
+                    if ((kind.equals("requests") || isHuge(name))
+                            && whole.quantity() instanceof Quantity amount
+                            && sum.compareTo(amount) > 0) {
+                        whole.invalid(
+                                "must be greater than or equal to aggregate container "
+                                        + kind
+                                        + " of "
+                                        + sum);
+                    }
+                });
+    }
+
     private static void shares(JsonNode spec, String at, FieldErrors errors) {
         JsonNode resources = spec.path("resources");
-        for (Map.Entry<String, JsonNode> each : resources.path("requests").properties()) {
-            Quantity whole = parse(each.getValue());
-            Quantity sum = Quantity.ZERO;
-            for (JsonNode container : spec.path("containers")) {
-                JsonNode part = container.path("resources").path("requests").path(each.getKey());
-                Quantity quantity = part.isMissingNode() ? null : parse(part);
-                sum = quantity == null ? sum : sum.plus(quantity);
-            }
-            if (whole != null && sum.compareTo(whole) > 0) {
-                errors.invalid(
-                        at + ".requests[" + each.getKey() + "]",
-                        whole.toString(),
-                        "must be greater than or equal to aggregate container requests of " + sum);
-            }
-        }
+        covers(spec, new Field(resources, at, errors), "requests");
+        covers(spec, new Field(resources, at, errors), "limits");
         for (int i = 0; i < spec.path("containers").size(); i++) {
             JsonNode limits = spec.path("containers").path(i).path("resources").path("limits");
             for (Map.Entry<String, JsonNode> each : limits.properties()) {
@@ -140,18 +160,41 @@ final class ResourceRules {
             String name, JsonNode value, String list, Naming naming, FieldErrors errors) {
         String at = list + "[" + name + "]";
         naming.check(name, at, errors);
+        amount(name, new Field(value, at, errors));
         Quantity quantity = parse(value);
-        if (quantity == null) {
-            return null;
-        }
-        if (quantity.compareTo(Quantity.ZERO) < 0) {
-            errors.invalid(at, quantity.toString(), Checks.NEGATIVE);
-        }
-        boolean whole = !isNative(name) || name.startsWith("hugepages-");
-        if (whole && name.contains("/") && quantity.milliValue() % MILLI != 0) {
-            errors.invalid(at, quantity.toString(), "must be an integer");
+        if (quantity != null && isHuge(name) && !fillsPages(name, quantity)) {
+            errors.invalid(
+                    at,
+                    quantity.toString(),
+                    quantity + " is not positive integer multiple of " + name);
         }
         return quantity;
+    }
+
+    static void amount(String resource, Field amount) {
+        Quantity quantity = amount.quantity();
+        if (quantity == null) {
+            return;
+        }
+        if (quantity.compareTo(Quantity.ZERO) < 0) {
+            amount.errors().invalid(amount.path(), quantity.toString(), Field.NEGATIVE);
+        }
+        if (!quantity.isWhole()
+                && quantity.milliValue() % MILLI != 0
+                && (COUNTS.contains(resource) || isExtended(resource))) {
+            amount.errors().invalid(amount.path(), quantity.toString(), "must be an integer");
+        }
+    }
+
+    private static boolean fillsPages(String resource, Quantity amount) {
+        try {
+            Quantity page = Quantity.parse(resource.substring("hugepages-".length()));
+            return page.longValue() > 0
+                    && page.isWhole()
+                    && amount.longValue() % page.longValue() == 0;
+        } catch (NumberFormatException e) {
+            return false;
+        }
     }
 
     private static @Nullable Quantity parse(JsonNode value) {
@@ -167,7 +210,11 @@ final class ResourceRules {
         List<String> complaints = NameRules.qualifiedName(name);
         errors.invalid(at, name, complaints);
         boolean bare = !name.contains("/");
-        if (complaints.isEmpty() && bare && !STANDARD.contains(name) && !isHuge(name)) {
+        if (complaints.isEmpty()
+                && bare
+                && !STANDARD.contains(name)
+                && !isHuge(name)
+                && !name.startsWith("requests.hugepages-")) {
             errors.invalid(at, name, "must be a standard resource type or fully qualified");
         }
     }
@@ -178,7 +225,7 @@ final class ResourceRules {
             if (!OF_CONTAINERS.contains(name) && !isHuge(name)) {
                 errors.invalid(at, name, "must be a standard resource for containers");
             }
-        } else if (!isNative(name) && !isExtended(name)) {
+        } else if (!NameRules.isNativeResource(name) && !isExtended(name)) {
             errors.invalid(at, name, "doesn't follow extended resource name standard");
         }
     }
@@ -216,7 +263,7 @@ final class ResourceRules {
     }
 
     static boolean overcommits(String name) {
-        return isNative(name) && !isHuge(name);
+        return NameRules.isNativeResource(name) && !isHuge(name);
     }
 
     private static boolean isCompute(String name) {
@@ -227,12 +274,8 @@ final class ResourceRules {
         return name.startsWith("hugepages-");
     }
 
-    private static boolean isNative(String name) {
-        return !name.contains("/") || name.contains("kubernetes.io/");
-    }
-
-    private static boolean isExtended(String name) {
-        return !isNative(name)
+    static boolean isExtended(String name) {
+        return !NameRules.isNativeResource(name)
                 && !name.startsWith("requests.")
                 && NameRules.qualifiedName("requests." + name).isEmpty();
     }

@@ -1,7 +1,9 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
+import io.jarnetes.apiserver.server.registry.validation.NodeSelectorRules;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import io.jarnetes.kubemodel.Trees;
 import java.util.HashSet;
@@ -12,8 +14,8 @@ import tools.jackson.databind.JsonNode;
 /** The rules for where a pod may run: affinity, tolerations, topology spread, gates. */
 final class SchedulingRules {
 
-    private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
-    private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
+    static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
+    static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
     private static final List<String> EFFECTS =
             List.of("NoSchedule", "PreferNoSchedule", "NoExecute");
     private static final List<String> WHEN_UNSATISFIABLE =
@@ -25,13 +27,14 @@ final class SchedulingRules {
     static void affinity(JsonNode affinity, String at, FieldErrors errors) {
         JsonNode node = affinity.path("nodeAffinity");
         if (Trees.present(node, REQUIRED)) {
-            nodeSelector(node.path(REQUIRED), at + ".nodeAffinity." + REQUIRED, errors);
+            NodeSelectorRules.validate(
+                    node.path(REQUIRED), at + ".nodeAffinity." + REQUIRED, errors);
         }
         int i = 0;
         for (JsonNode term : node.path(PREFERRED)) {
             String place = at + ".nodeAffinity." + PREFERRED + "[" + i++ + "]";
             weight(term, place, errors);
-            nodeTerm(term.path("preference"), place + ".preference", false, errors);
+            NodeSelectorRules.term(term.path("preference"), place + ".preference", false, errors);
         }
         for (String kind : List.of("podAffinity", "podAntiAffinity")) {
             pods(affinity.path(kind), at + "." + kind, errors);
@@ -42,90 +45,6 @@ final class SchedulingRules {
         long weight = term.path("weight").asLong(0);
         if (weight <= 0 || weight > 100) {
             errors.invalid(at + ".weight", weight, "must be in the range 1-100");
-        }
-    }
-
-    static void nodeSelector(JsonNode selector, String at, FieldErrors errors) {
-        String path = at + ".nodeSelectorTerms";
-        JsonNode terms = selector.path("nodeSelectorTerms");
-        if (terms.isEmpty()) {
-            errors.required(path, "must have at least one node selector term");
-        }
-        for (int i = 0; i < terms.size(); i++) {
-            nodeTerm(terms.path(i), path + "[" + i + "]", true, errors);
-        }
-    }
-
-    /**
-     * @param labelValues whether values must have the form of label values
-     */
-    private static void nodeTerm(
-            JsonNode term, String at, boolean labelValues, FieldErrors errors) {
-        JsonNode expressions = term.path("matchExpressions");
-        for (int i = 0; i < expressions.size(); i++) {
-            nodeRequirement(
-                    expressions.path(i), at + ".matchExpressions[" + i + "]", labelValues, errors);
-        }
-        JsonNode fields = term.path("matchFields");
-        for (int i = 0; i < fields.size(); i++) {
-            nodeField(fields.path(i), at + ".matchFields[" + i + "]", errors);
-        }
-    }
-
-    private static void nodeRequirement(
-            JsonNode requirement, String at, boolean labelValues, FieldErrors errors) {
-        JsonNode values = requirement.path("values");
-        String operator = Trees.text(requirement, "operator");
-        switch (operator) {
-            case "In", "NotIn" -> {
-                if (values.isEmpty()) {
-                    errors.required(
-                            at + ".values", "must be specified when `operator` is 'In' or 'NotIn'");
-                }
-            }
-            case "Exists", "DoesNotExist" -> {
-                if (!values.isEmpty()) {
-                    errors.forbidden(
-                            at + ".values",
-                            "may not be specified when `operator` is 'Exists' or 'DoesNotExist'");
-                }
-            }
-            case "Gt", "Lt" -> {
-                if (values.size() != 1) {
-                    errors.required(
-                            at + ".values",
-                            "must be specified single value when `operator` is 'Lt' or 'Gt'");
-                }
-            }
-            default -> errors.invalid(at + ".operator", operator, "not a valid selector operator");
-        }
-        String key = Trees.text(requirement, "key");
-        errors.invalid(at + ".key", key, NameRules.qualifiedName(key));
-        for (int i = 0; labelValues && i < values.size(); i++) {
-            String value = values.path(i).asString("");
-            errors.invalid(at + ".values[" + i + "]", value, NameRules.labelValue(value));
-        }
-    }
-
-    private static void nodeField(JsonNode requirement, String at, FieldErrors errors) {
-        String operator = Trees.text(requirement, "operator");
-        JsonNode values = requirement.path("values");
-        if (!operator.equals("In") && !operator.equals("NotIn")) {
-            errors.invalid(at + ".operator", operator, "not a valid selector operator");
-        } else if (values.size() != 1) {
-            errors.required(
-                    at + ".values",
-                    "must be only one value when `operator` is 'In' or 'NotIn' for node field"
-                            + " selector");
-        }
-        String key = Trees.text(requirement, "key");
-        if (!key.equals("metadata.name")) {
-            errors.invalid(at + ".key", key, "not a valid field selector key");
-            return;
-        }
-        for (int i = 0; i < values.size(); i++) {
-            String value = values.path(i).asString("");
-            errors.invalid(at + ".values[" + i + "]", value, NameRules.dns1123Subdomain(value));
         }
     }
 
@@ -149,36 +68,12 @@ final class SchedulingRules {
             String name = namespace.asString("");
             errors.invalid(at + ".namespace", name, NameRules.dns1123Label(name));
         }
-        labelKeys(term, at, errors);
+        LabelKeys.validate(new Field(term, at, errors));
         String key = Trees.text(term, "topologyKey");
         if (key.isEmpty()) {
             errors.required(at + ".topologyKey", "can not be empty");
         }
         errors.invalid(at + ".topologyKey", key, NameRules.qualifiedName(key));
-    }
-
-    private static void labelKeys(JsonNode term, String at, FieldErrors errors) {
-        List<String> mismatched = Trees.texts(term.path("mismatchLabelKeys"));
-        for (String list : List.of("matchLabelKeys", "mismatchLabelKeys")) {
-            JsonNode keys = term.path(list);
-            if (!keys.isEmpty() && !Trees.present(term, "labelSelector")) {
-                errors.forbidden(
-                        at + "." + list, "must not be specified when labelSelector is not set");
-            }
-            for (int i = 0; i < keys.size(); i++) {
-                String key = keys.path(i).asString("");
-                errors.invalid(at + "." + list + "[" + i + "]", key, NameRules.qualifiedName(key));
-            }
-        }
-        List<String> matched = Trees.texts(term.path("matchLabelKeys"));
-        for (int i = 0; i < matched.size(); i++) {
-            if (mismatched.contains(matched.get(i))) {
-                errors.invalid(
-                        at + ".matchLabelKeys[" + i + "]",
-                        matched.get(i),
-                        "exists in both matchLabelKeys and mismatchLabelKeys");
-            }
-        }
     }
 
     static void tolerations(JsonNode list, String path, FieldErrors errors) {
@@ -258,7 +153,7 @@ final class SchedulingRules {
             minDomains(each, when, at + ".minDomains", errors);
             Checks.supported(each, at, "nodeAffinityPolicy", INCLUSION, errors);
             Checks.supported(each, at, "nodeTaintsPolicy", INCLUSION, errors);
-            labelKeys(each, at, errors);
+            LabelKeys.validate(new Field(each, at, errors));
             SelectorRules.validate(each.path("labelSelector"), at + ".labelSelector", errors);
         }
     }

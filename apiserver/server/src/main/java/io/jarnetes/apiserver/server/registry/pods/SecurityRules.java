@@ -1,10 +1,13 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
+import io.jarnetes.apiserver.server.registry.validation.PathRules;
 import io.jarnetes.kubemodel.Trees;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -16,11 +19,26 @@ final class SecurityRules {
     private static final String SEGMENT = "[a-z0-9]([-_a-z0-9]*[a-z0-9])?";
     private static final String SYSCTL = "^(" + SEGMENT + "[\\./])*" + SEGMENT + "$";
     private static final Pattern SYSCTL_PATTERN = Pattern.compile(SYSCTL);
-    private static final List<String> PROFILES =
-            List.of("Localhost", "RuntimeDefault", "Unconfined");
+    static final List<String> PROFILES = List.of("Localhost", "RuntimeDefault", "Unconfined");
     private static final List<String> FS_GROUP_POLICIES = List.of("Always", "OnRootMismatch");
     private static final List<String> GROUP_POLICIES = List.of("Merge", "Strict");
-    private static final List<String> SE_LINUX_POLICIES = List.of("MountOption", "Recursive");
+
+    private static final int MAX_PROFILE_BYTES = 4095;
+
+    /** MountOption needs a feature gate that is off. */
+    private static final List<String> SE_LINUX_POLICIES = List.of("Recursive");
+
+    /**
+     * The sysctls that belong to a namespace of the kernel, by the field that shares the host's.
+     */
+    private static final Map<String, Pattern> NAMESPACED =
+            Map.of(
+                    "hostNetwork",
+                    Pattern.compile("net[./].*"),
+                    "hostIPC",
+                    Pattern.compile(
+                            "kernel[./](sem|shm(all|max|mni|_rmid_forced)?|msg(max|mnb|mni)?)"
+                                    + "|fs(\\.mqueue\\.|/mqueue/).*"));
 
     private SecurityRules() {}
 
@@ -29,6 +47,7 @@ final class SecurityRules {
         if (!context.isObject()) {
             return;
         }
+        Field field = new Field(context, at, errors);
         Checks.id(context, at, "fsGroup", errors);
         Checks.id(context, at, "runAsUser", errors);
         Checks.id(context, at, "runAsGroup", errors);
@@ -43,15 +62,16 @@ final class SecurityRules {
                     true,
                     "ShareProcessNamespace and HostPID cannot both be enabled");
         }
-        sysctls(context.path("sysctls"), at + ".sysctls", errors);
+        sysctls(spec, context.path("sysctls"), at + ".sysctls", errors);
         Checks.supported(context, at, "fsGroupChangePolicy", FS_GROUP_POLICIES, errors);
-        profile(context.path("seccompProfile"), at + ".seccompProfile", "seccomp", errors);
-        profile(context.path("appArmorProfile"), at + ".appArmorProfile", "AppArmor", errors);
+        seccomp(field.at("seccompProfile"));
+        WindowsOptions.validate(field.at("windowsOptions"));
+        appArmor(field.at("appArmorProfile"));
         Checks.supported(context, at, "supplementalGroupsPolicy", GROUP_POLICIES, errors);
         Checks.supported(context, at, "seLinuxChangePolicy", SE_LINUX_POLICIES, errors);
     }
 
-    private static void sysctls(JsonNode list, String path, FieldErrors errors) {
+    private static void sysctls(JsonNode spec, JsonNode list, String path, FieldErrors errors) {
         Set<String> names = new HashSet<>();
         int i = 0;
         for (JsonNode each : list) {
@@ -70,38 +90,61 @@ final class SecurityRules {
             } else if (!names.add(name)) {
                 errors.duplicate(at, name);
             }
+            NAMESPACED.forEach((host, sysctls) -> {
+                if (Trees.flag(spec, host) && sysctls.matcher(name).matches()) {
+                    errors.invalid(at, name, "may not be specified when '" + host + "' is true");
+                }
+            });
         }
     }
 
-    private static void profile(JsonNode profile, String at, String what, FieldErrors errors) {
-        if (!profile.isObject()) {
-            return;
+    private static void seccomp(Field profile) {
+        Field file = profile.at("localhostProfile");
+        if (isLocal(profile, "seccompProfile")) {
+            if (!file.set()) {
+                file.required("must be set when seccomp type is Localhost");
+            }
+            file.follows(PathRules::descending);
+        } else if (file.set()) {
+            profile.called(file.path())
+                    .invalidAs("SeccompProfile", "can only be set when seccomp type is Localhost");
         }
-        Checks.oneOf(profile, at, "type", PROFILES, errors);
-        boolean local = Trees.text(profile, "type").equals("Localhost");
-        if (!local && Trees.present(profile, "localhostProfile")) {
-            errors.invalid(
-                    at + ".localhostProfile",
-                    InternalForm.of(
-                            what.equals("seccomp") ? "SeccompProfile" : "AppArmorProfile", profile),
-                    "can only be set when " + what + " type is Localhost");
-        } else if (local && !Trees.present(profile, "localhostProfile")) {
-            errors.required(
-                    at + ".localhostProfile", "must be set when " + what + " type is Localhost");
-        } else if (local && what.equals("seccomp")) {
-            Checks.descending(
-                    Trees.text(profile, "localhostProfile"), at + ".localhostProfile", errors);
+    }
+
+    private static void appArmor(Field profile) {
+        Field name = profile.at("localhostProfile");
+        if (isLocal(profile, "appArmorProfile")) {
+            if (name.empty()) {
+                name.required("must be set when AppArmor type is Localhost");
+            } else if (!name.text().equals(name.text().strip())) {
+                name.invalid("must not be padded with whitespace");
+            }
+            name.maxBytes(MAX_PROFILE_BYTES);
+        } else if (name.set() && PROFILES.contains(profile.at("type").text())) {
+            name.invalid("can only be set when AppArmor type is Localhost");
         }
+    }
+
+    /** Checks the type of a profile, and returns whether it is one of the node's own. */
+    private static boolean isLocal(Field profile, String name) {
+        Field type = profile.at("type");
+        if (profile.set() && type.empty()) {
+            type.required("type is required when " + name + " is set");
+        } else {
+            type.supported(PROFILES);
+        }
+        return type.text().equals("Localhost");
     }
 
     static void container(JsonNode context, boolean hostUsers, String at, FieldErrors errors) {
         if (!context.isObject()) {
             return;
         }
+        Field field = new Field(context, at, errors);
         Checks.id(context, at, "runAsUser", errors);
         Checks.id(context, at, "runAsGroup", errors);
         procMount(context, hostUsers, at, errors);
-        profile(context.path("seccompProfile"), at + ".seccompProfile", "seccomp", errors);
+        seccomp(field.at("seccompProfile"));
         JsonNode escalation = context.path("allowPrivilegeEscalation");
         if (escalation.isBoolean() && !escalation.asBoolean()) {
             if (context.path("privileged").asBoolean(false)) {
@@ -120,7 +163,8 @@ final class SecurityRules {
                 }
             }
         }
-        profile(context.path("appArmorProfile"), at + ".appArmorProfile", "AppArmor", errors);
+        WindowsOptions.validate(field.at("windowsOptions"));
+        appArmor(field.at("appArmorProfile"));
     }
 
     private static void procMount(

@@ -1,14 +1,21 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
+import io.jarnetes.apiserver.server.registry.validation.PathRules;
+import io.jarnetes.apiserver.server.registry.volumes.VolumeClaims;
+import io.jarnetes.apiserver.server.registry.volumes.VolumeDrivers;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** A pod's volumes, and how its containers mount them. */
@@ -52,29 +59,22 @@ final class VolumeRules {
     private static final Map<String, String> SHOWN =
             Map.of("cephfs", "cephFS", "downwardAPI", "downwarAPI");
 
-    private static final List<String> HOST_PATH_TYPES =
-            List.of(
-                    "",
-                    "BlockDevice",
-                    "CharDevice",
-                    "Directory",
-                    "DirectoryOrCreate",
-                    "File",
-                    "FileOrCreate",
-                    "Socket");
     private static final List<String> PROPAGATION =
             List.of("Bidirectional", "HostToContainer", "None");
     private static final List<String> RECURSIVE = List.of("Disabled", "Enabled", "IfPossible");
-    private static final String MODE =
-            "must be a number between 0 and 0777 (octal), both inclusive";
-    private static final int MAX_MODE = 0777;
-    private static final long MIN_TOKEN_SECONDS = 600;
-    private static final long MAX_TOKEN_SECONDS = 1L << 32;
 
     private final Map<String, JsonNode> usable = new HashMap<>();
 
-    /** Checks all volumes; containers can mount the valid ones. */
-    VolumeRules(JsonNode volumes, String path, FieldErrors errors) {
+    private final @Nullable String pod;
+
+    /**
+     * Checks all volumes; containers can mount the valid ones.
+     *
+     * @param pod the name of the pod; null for a template
+     */
+    VolumeRules(JsonNode volumes, @Nullable String pod, String path, FieldErrors errors) {
+        this.pod = pod;
+        Set<String> ownClaims = ownClaims(volumes);
         for (int i = 0; i < volumes.size(); i++) {
             JsonNode volume = volumes.path(i);
             String at = path + "[" + i + "]";
@@ -93,10 +93,17 @@ final class VolumeRules {
                 usable.put(name, volume);
             }
             own.all().forEach(errors::add);
+            String claim = Trees.text(volume, "persistentVolumeClaim", "claimName");
+            if (ownClaims.contains(claim)) {
+                errors.invalid(
+                        at + ".persistentVolumeClaim.claimName",
+                        claim,
+                        "must not reference a PVC that gets created for an ephemeral volume");
+            }
         }
     }
 
-    private static void source(JsonNode volume, String at, FieldErrors errors) {
+    private void source(JsonNode volume, String at, FieldErrors errors) {
         int types = 0;
         for (String type : TYPES) {
             if (!Trees.present(volume, type)) {
@@ -107,7 +114,7 @@ final class VolumeRules {
                         at + "." + SHOWN.getOrDefault(type, type),
                         "may not specify more than 1 volume type");
             } else {
-                type(type, volume.path(type), at + "." + type, errors);
+                type(type, new Field(volume, at, errors));
             }
         }
         if (types == 0) {
@@ -115,180 +122,58 @@ final class VolumeRules {
         }
     }
 
-    static void type(String type, JsonNode source, String at, FieldErrors errors) {
+    private void type(String type, Field volume) {
+        Field source = volume.at(type);
         switch (type) {
-            case "emptyDir" -> sizeLimit(source, at, errors);
-            case "hostPath" -> hostPath(source, at, errors);
-            case "secret" -> keyed(source, "secretName", at, errors);
-            case "configMap" -> keyed(source, "name", at, errors);
-            case "nfs" -> nfs(source, at, errors);
-            case "persistentVolumeClaim" -> Checks.required(source, at, "claimName", errors);
-            case "gitRepo" -> Checks.required(source, at, "repository", errors);
-            case "csi", "flexVolume" -> Checks.required(source, at, "driver", errors);
-            case "downwardAPI" -> {
-                mode(source, "defaultMode", at, errors);
-                downward(source.path("items"), at, errors);
+            case "emptyDir" -> sizeLimit(source.at("sizeLimit"));
+            case "secret", "configMap", "downwardAPI", "projected" ->
+                    FileVolumes.validate(type, source.value(), source.path(), source.errors());
+            case "persistentVolumeClaim" -> source.at("claimName").needed();
+            case "gitRepo" -> {
+                source.at("repository").needed();
+                source.at("directory").follows(PathRules::descending);
             }
-            case "projected" -> projected(source, at, errors);
-            case "image" -> Checks.required(source, at, "reference", errors);
-            default -> {
-                // The other drivers check their own fields; the decoder has checked the types.
-            }
-        }
-    }
-
-    private static void sizeLimit(JsonNode source, String at, FieldErrors errors) {
-        try {
-            if (Trees.present(source, "sizeLimit")
-                    && Quantity.parse(Trees.text(source, "sizeLimit")).compareTo(Quantity.ZERO)
-                            < 0) {
-                errors.forbidden(
-                        at + ".sizeLimit", "SizeLimit field must be a valid resource quantity");
-            }
-        } catch (NumberFormatException e) {
-            errors.forbidden(
-                    at + ".sizeLimit", "SizeLimit field must be a valid resource quantity");
-        }
-    }
-
-    private static void hostPath(JsonNode source, String at, FieldErrors errors) {
-        String path = Trees.text(source, "path");
-        if (path.isEmpty()) {
-            errors.required(at + ".path", "");
-            return;
-        }
-        Checks.noBacksteps(path, at + ".path", errors);
-        Checks.supported(source, at, "type", HOST_PATH_TYPES, errors);
-    }
-
-    private static void nfs(JsonNode source, String at, FieldErrors errors) {
-        Checks.required(source, at, "server", errors);
-        Checks.required(source, at, "path", errors);
-        String path = Trees.text(source, "path");
-        if (!path.startsWith("/")) {
-            errors.invalid(at + ".path", path, "must be an absolute path");
-        }
-    }
-
-    private static void keyed(JsonNode source, String name, String at, FieldErrors errors) {
-        Checks.required(source, at, name, errors);
-        mode(source, "defaultMode", at, errors);
-        items(source.path("items"), at + ".items", errors);
-    }
-
-    private static void items(JsonNode items, String path, FieldErrors errors) {
-        for (int i = 0; i < items.size(); i++) {
-            String at = path + "[" + i + "]";
-            Checks.required(items.path(i), at, "key", errors);
-            Checks.required(items.path(i), at, "path", errors);
-            localPath(Trees.text(items.path(i), "path"), at + ".path", errors);
-            mode(items.path(i), "mode", at, errors);
-        }
-    }
-
-    private static void mode(JsonNode source, String field, String at, FieldErrors errors) {
-        JsonNode mode = source.path(field);
-        if (mode.isNumber() && (mode.asLong() < 0 || mode.asLong() > MAX_MODE)) {
-            errors.invalid(at + "." + field, mode, MODE);
-        }
-    }
-
-    private static void localPath(String path, String at, FieldErrors errors) {
-        Checks.descending(path, at, errors);
-        if (path.startsWith("..") && !path.startsWith("../") && !path.equals("..")) {
-            errors.invalid(at, path, "must not start with '..'");
-        }
-    }
-
-    private static void downward(JsonNode items, String at, FieldErrors errors) {
-        for (JsonNode item : items) {
-            Checks.required(item, at, "path", errors);
-            localPath(Trees.text(item, "path"), at + ".path", errors);
-            boolean field = Trees.present(item, "fieldRef");
-            boolean resource = Trees.present(item, "resourceFieldRef");
-            if (field) {
-                EnvRules.field(
-                        item.path("fieldRef"), at + ".fieldRef", EnvRules.VOLUME_FIELDS, errors);
-                if (resource) {
-                    errors.invalid(
-                            at,
-                            "resource",
-                            "fieldRef and resourceFieldRef can not be specified simultaneously");
+            case "ephemeral" -> ephemeral(source.at("volumeClaimTemplate"), volume.at("name"));
+            case "image" -> {
+                // Tools may fill in the reference between a template and its pods.
+                if (pod != null) {
+                    source.at("reference").needed();
                 }
-            } else if (resource) {
-                EnvRules.resource(
-                        item.path("resourceFieldRef"), at + ".resourceFieldRef", true, errors);
-            } else {
-                errors.required(at, "one of fieldRef and resourceFieldRef is required");
+                source.at("pullPolicy").oneOf(ContainerRules.PULL);
             }
-            mode(item, "mode", at, errors);
+            default -> VolumeDrivers.ofPod(type, volume);
         }
     }
 
-    private static void projected(JsonNode source, String at, FieldErrors errors) {
-        mode(source, "defaultMode", at, errors);
-        JsonNode sources = source.path("sources");
-        Set<String> paths = new HashSet<>();
-        for (int i = 0; i < sources.size(); i++) {
-            JsonNode each = sources.path(i);
-            String place = at + ".sources[" + i + "]";
-            int kinds = 0;
-            for (String kind : List.of("secret", "configMap")) {
-                if (Trees.present(each, kind)) {
-                    kinds++;
-                    Checks.required(each.path(kind), place + "." + kind, "name", errors);
-                    items(each.path(kind).path("items"), place + "." + kind + ".items", errors);
-                    conflicts(each.path(kind), paths, at, errors);
-                }
-            }
-            if (Trees.present(each, "downwardAPI")) {
-                kinds++;
-                downward(each.path("downwardAPI").path("items"), place + ".downwardAPI", errors);
-                conflicts(each.path("downwardAPI"), paths, at, errors);
-            }
-            if (Trees.present(each, "serviceAccountToken")) {
-                kinds++;
-                token(each.path("serviceAccountToken"), place + ".serviceAccountToken", errors);
-            }
-            if (Trees.present(each, "clusterTrustBundle")
-                    || Trees.present(each, "podCertificate")) {
-                kinds++;
-            }
-            if (kinds > 1) {
-                errors.forbidden(place, "may not specify more than 1 volume type per source");
-            }
+    private static void sizeLimit(Field limit) {
+        if (limit.quantity() instanceof Quantity size && size.compareTo(Quantity.ZERO) < 0) {
+            limit.forbidden("SizeLimit field must be a valid resource quantity");
         }
     }
 
-    /** Reports two files with the same path, one of which would be hidden. */
-    private static void conflicts(
-            JsonNode source, Set<String> paths, String at, FieldErrors errors) {
-        for (JsonNode item : source.path("items")) {
-            String path = Trees.text(item, "path");
-            if (!path.isEmpty() && !paths.add(path)) {
-                String shown = source.has("name") ? Trees.text(source, "name") : path;
-                errors.invalid(at, shown, "conflicting duplicate paths");
-            }
+    private void ephemeral(Field template, Field name) {
+        if (template.set()) {
+            MetaValidation.validateTemplate(template.at("metadata"));
+            VolumeClaims.claimSpec(template.at("spec"));
+        } else {
+            template.required("");
+        }
+        if (pod != null && !pod.isEmpty() && !name.empty()) {
+            String claim = pod + "-" + name.text();
+            NameRules.dns1123Subdomain(claim)
+                    .forEach(why -> name.invalid("PVC name " + GoQuote.of(claim) + ": " + why));
         }
     }
 
-    private static void token(JsonNode token, String at, FieldErrors errors) {
-        long seconds = token.path("expirationSeconds").asLong(0);
-        if (seconds < MIN_TOKEN_SECONDS) {
-            errors.invalid(
-                    at + ".expirationSeconds",
-                    seconds,
-                    "may not specify a duration less than 10 minutes");
-        } else if (seconds > MAX_TOKEN_SECONDS) {
-            errors.invalid(
-                    at + ".expirationSeconds",
-                    seconds,
-                    "may not specify a duration larger than 2^32 seconds");
+    /** The names of the claims that will be created for the pod's ephemeral volumes. */
+    private Set<String> ownClaims(JsonNode volumes) {
+        Set<String> names = new HashSet<>();
+        for (JsonNode volume : volumes) {
+            if (pod != null && volume.hasNonNull("ephemeral")) {
+                names.add(pod + "-" + Trees.text(volume, "name"));
+            }
         }
-        // Upstream's error names the volume, not its source.
-        String volume = at.substring(0, at.indexOf(".sources["));
-        Checks.required(token, volume, "path", errors);
-        localPath(Trees.text(token, "path"), at + ".path", errors);
+        return names;
     }
 
     void mounts(JsonNode container, String path, FieldErrors errors) {
@@ -329,7 +214,7 @@ final class VolumeRules {
         String subPath = Trees.text(mount, "subPath");
         String expression = Trees.text(mount, "subPathExpr");
         // Upstream's error names the list, not its item.
-        Checks.descending(subPath, path + ".subPath", errors);
+        errors.invalid(path + ".subPath", subPath, PathRules.descending(subPath));
         if (!expression.isEmpty()) {
             if (!subPath.isEmpty()) {
                 errors.invalid(
@@ -337,7 +222,7 @@ final class VolumeRules {
                         expression,
                         "subPathExpr and subPath are mutually exclusive");
             }
-            Checks.descending(expression, path + ".subPathExpr", errors);
+            errors.invalid(path + ".subPathExpr", expression, PathRules.descending(expression));
         }
     }
 
@@ -369,6 +254,7 @@ final class VolumeRules {
 
     void devices(JsonNode container, String path, FieldErrors errors) {
         JsonNode devices = container.path("volumeDevices");
+        Set<String> paths = new HashSet<>();
         Set<String> names = new HashSet<>();
         for (int i = 0; i < devices.size(); i++) {
             String at = path + "[" + i + "]";
@@ -388,7 +274,7 @@ final class VolumeRules {
                         "can only use volume source type of PersistentVolumeClaim or Ephemeral for"
                                 + " block mode");
             }
-            Checks.required(devices.path(i), at, "devicePath", errors);
+            devicePath(new Field(devices.path(i), at, errors).at("devicePath"), paths);
             String devicePath = Trees.text(devices.path(i), "devicePath");
             JsonNode mounts = container.path("volumeMounts");
             if (!devicePath.isEmpty() && has(mounts, "mountPath", devicePath)) {
@@ -401,6 +287,15 @@ final class VolumeRules {
                 errors.invalid(at + ".name", name, "must not already exist in volumeMounts");
             }
             names.add(name);
+        }
+    }
+
+    private static void devicePath(Field path, Set<String> seen) {
+        path.needed();
+        if (!PathRules.noBacksteps(path.text()).isEmpty()) {
+            path.invalid("can not contain backsteps ('..')");
+        } else if (!seen.add(path.text())) {
+            path.invalid("must be unique");
         }
     }
 }

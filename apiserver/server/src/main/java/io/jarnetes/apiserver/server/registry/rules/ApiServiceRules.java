@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.registry.rules;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -15,7 +16,7 @@ public final class ApiServiceRules {
 
     /** Checks a new or changed APIService. */
     public static void validate(JsonNode service, FieldErrors errors) {
-        Field object = new Field(service, "", errors);
+        Field object = Field.of(service, errors);
         Field spec = object.at("spec");
         Field group = spec.at("group");
         Field version = spec.at("version");

@@ -1,5 +1,7 @@
 package io.jarnetes.apiserver.server.registry.rules;
 
+import io.jarnetes.apiserver.server.registry.pods.PodParts;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.kubemodel.Quantity;
 import java.util.List;
@@ -38,7 +40,8 @@ final class AutoscalerRules {
                             most.number(),
                             "must be greater than or equal to `minReplicas`");
         }
-        reference(spec.at("scaleTargetRef"), false);
+        Field target = spec.at("scaleTargetRef");
+        reference(target, target.at("kind").text().equals("ReplicationController"));
         spec.at("metrics").items().forEach(AutoscalerRules::metric);
         boolean scalesFromOutside =
                 spec.at("metrics").items().stream()
@@ -139,6 +142,10 @@ final class AutoscalerRules {
             source.at("name").required("must specify a resource name");
         }
         if (kind.equals("containerResource")) {
+            if (!source.at("name").empty()) {
+                PodParts.containerResource(
+                        source.at("name").text(), source.path() + ".name", source.errors());
+            }
             if (source.at("container").empty()) {
                 source.at("container").required("must specify a container");
             } else {

@@ -2,7 +2,13 @@ package io.jarnetes.apiserver.server.registry.rules;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.devices.ClaimRules;
+import io.jarnetes.apiserver.server.registry.devices.ClaimStatusRules;
+import io.jarnetes.apiserver.server.registry.devices.SliceRules;
 import io.jarnetes.apiserver.server.registry.pods.PodRules;
+import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.apiserver.server.registry.volumes.PersistentVolumes;
+import io.jarnetes.apiserver.server.registry.volumes.VolumeClaims;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +24,9 @@ public final class CheckedStrategies {
         storage();
         work(pods);
         cluster();
+        requests();
+        networking();
+        devices();
     }
 
     /** By resource and group, such as {@code leases.coordination.k8s.io}. */
@@ -59,7 +68,8 @@ public final class CheckedStrategies {
                         StorageKinds::attributesClass, StorageKinds::attributesClassUpdate));
         put(
                 "volumeattachments" + group,
-                CheckedStrategy.of(StorageKinds::attachment, StorageKinds::attachmentUpdate));
+                CheckedStrategy.of(StorageKinds::attachment, StorageKinds::attachmentUpdate)
+                        .status(StorageKinds::attachmentStatus));
         put("csinodes" + group, CheckedStrategy.of(StorageKinds::node, StorageKinds::nodeUpdate));
         put(
                 "csidrivers" + group,
@@ -94,23 +104,18 @@ public final class CheckedStrategies {
     private void cluster() {
         put(
                 "nodes",
-                CheckedStrategy.of(ClusterKinds::node, ClusterKinds::nodeUpdate)
-                        .status(ClusterKinds::nodeStatus)
-                        .warning(ClusterKinds::nodeWarnings)
-                        .settling(ClusterKinds::settleRanges));
+                CheckedStrategy.of(NodeRules::node, NodeRules::nodeUpdate)
+                        .status(NodeRules::nodeStatus)
+                        .warning(NodeRules::nodeWarnings)
+                        .settling(NodeRules::settleRanges));
         put(
                 "priorityclasses.scheduling.k8s.io",
                 CheckedStrategy.of(SmallKinds::priorityClass, SmallKinds::priorityClassUpdate)
                         .keeping(SmallKinds::systemPriorityClass));
-        put(
-                "leases.coordination.k8s.io",
-                CheckedStrategy.always(SmallKinds::lease).dropping("strategy", "preferredHolder"));
+        put("leases.coordination.k8s.io", CheckedStrategy.always(SmallKinds::lease));
         put(
                 "runtimeclasses.node.k8s.io",
-                CheckedStrategy.of(
-                                SmallKinds::runtimeClass,
-                                (object, old) ->
-                                        object.at("handler").unchanged(old.path("handler")))
+                CheckedStrategy.of(SmallKinds::runtimeClass, SmallKinds::runtimeClassUpdate)
                         .warning(SmallKinds::runtimeClassWarnings));
         put(
                 "endpoints",
@@ -125,6 +130,10 @@ public final class CheckedStrategies {
         put(
                 "resourcequotas",
                 CheckedStrategy.of(Quotas::validate, Quotas::update).status(Quotas::status));
+    }
+
+    /** The kinds that configure admission and flow control. */
+    private void requests() {
         for (String kind : List.of("validating", "mutating")) {
             put(
                     kind + "webhookconfigurations.admissionregistration.k8s.io",
@@ -133,7 +142,8 @@ public final class CheckedStrategies {
         String admission = ".admissionregistration.k8s.io";
         put(
                 "validatingadmissionpolicies" + admission,
-                CheckedStrategy.of(PolicyRules::validating, PolicyRules::validatingUpdate));
+                CheckedStrategy.of(PolicyRules::validating, PolicyRules::validatingUpdate)
+                        .status(SmallKinds::policyStatus));
         put(
                 "mutatingadmissionpolicies" + admission,
                 CheckedStrategy.of(PolicyRules::mutating, PolicyRules::mutatingUpdate));
@@ -151,6 +161,9 @@ public final class CheckedStrategies {
                 "prioritylevelconfigurations.flowcontrol.apiserver.k8s.io",
                 CheckedStrategy.always(FlowRules::level)
                         .status((object, old) -> FlowRules.conditions(object)));
+    }
+
+    private void networking() {
         String group = ".networking.k8s.io";
         put(
                 "ingressclasses" + group,
@@ -163,13 +176,23 @@ public final class CheckedStrategies {
                 CheckedStrategy.of(ClusterKinds::serviceRange, ClusterKinds::serviceRangeUpdate));
     }
 
-    private void put(String resource, Strategy strategy) {
-        byResource.put(resource, strategy);
+    private void devices() {
+        String group = ".resource.k8s.io";
+        put("deviceclasses" + group, CheckedStrategy.always(ClaimRules::deviceClass));
+        put(
+                "resourceclaims" + group,
+                CheckedStrategy.of(ClaimRules::claim, ClaimRules::claimUpdate)
+                        .status(ClaimStatusRules::validate));
+        put(
+                "resourceclaimtemplates" + group,
+                CheckedStrategy.of(ClaimRules::template, ClaimRules::templateUpdate));
+        put(
+                "resourceslices" + group,
+                CheckedStrategy.of(SliceRules::slice, SliceRules::sliceUpdate));
     }
 
-    /** Checks the template of a claim, as StatefulSets have them. */
-    public static void claimTemplate(JsonNode claim, String path, FieldErrors errors) {
-        VolumeClaims.claimSpec(new Field(claim.path("spec"), path + ".spec", errors));
+    private void put(String resource, Strategy strategy) {
+        byResource.put(resource, strategy);
     }
 
     /** See {@link WorkKinds#counters}. */

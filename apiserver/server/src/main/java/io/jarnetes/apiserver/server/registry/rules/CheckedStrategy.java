@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.registry.rules;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -18,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param update checks a changed object; its second argument is the old state
  * @param statusUpdate the same for {@code status}
  * @param warnings returns warnings about a new or changed object
- * @param settle makes redundant fields agree, and drops those of features that are off
+ * @param settle makes redundant fields agree
  * @param kept returns why the object with a name can't be deleted; null if it can
  */
 record CheckedStrategy(
@@ -53,15 +54,6 @@ record CheckedStrategy(
         return new CheckedStrategy(create, update, statusUpdate, about, settle, kept);
     }
 
-    /** The same strategy, which also removes these fields of the spec. */
-    CheckedStrategy dropping(String... fields) {
-        return settling(object -> {
-            if (object.path("spec") instanceof ObjectNode spec) {
-                spec.remove(List.of(fields));
-            }
-        });
-    }
-
     CheckedStrategy settling(Consumer<ObjectNode> how) {
         return new CheckedStrategy(create, update, statusUpdate, warnings, how, kept);
     }
@@ -87,17 +79,17 @@ record CheckedStrategy(
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        create.accept(new Field(object, "", errors));
+        create.accept(Field.of(object, errors));
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        update.accept(new Field(object, "", errors), old);
+        update.accept(Field.of(object, errors), old);
     }
 
     @Override
     public void validateStatusUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        statusUpdate.accept(new Field(object, "", errors), old);
+        statusUpdate.accept(Field.of(object, errors), old);
     }
 
     @Override

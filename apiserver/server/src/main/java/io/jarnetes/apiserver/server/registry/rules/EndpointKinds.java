@@ -1,18 +1,16 @@
 package io.jarnetes.apiserver.server.registry.rules;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.server.registry.validation.AddressRules;
 import io.jarnetes.apiserver.server.registry.validation.AddressWarnings;
-import io.jarnetes.apiserver.server.registry.validation.IpAddress;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.tree.Meta;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -44,44 +42,14 @@ final class EndpointKinds {
     }
 
     private static void address(Field address) {
-        address.at("ip").follows(NameRules::ip);
+        address.at("ip").follows(AddressRules::ip);
         if (!address.at("hostname").empty()) {
             address.at("hostname").follows(NameRules::dns1123Label);
         }
         if (address.at("nodeName").set()) {
             address.at("nodeName").follows(NameRules::dns1123Subdomain);
         }
-        reachable(address.at("ip"));
-    }
-
-    /** Refuses addresses that no endpoint can have. */
-    private static void reachable(Field ip) {
-        InetAddress address = parse(ip.text());
-        if (address == null) {
-            ip.invalid("must be a valid IP address");
-            return;
-        }
-        if (address.isAnyLocalAddress()) {
-            ip.invalid("may not be unspecified (" + ip.text() + ")");
-        }
-        if (address.isLoopbackAddress()) {
-            ip.invalid("may not be in the loopback range (127.0.0.0/8, ::1/128)");
-        }
-        if (address.isLinkLocalAddress()) {
-            ip.invalid("may not be in the link-local range (169.254.0.0/16, fe80::/10)");
-        }
-        if (address.isMCLinkLocal()) {
-            ip.invalid("may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)");
-        }
-    }
-
-    private static @Nullable InetAddress parse(String text) {
-        byte[] bytes = IpAddress.bytes(text);
-        try {
-            return bytes == null ? null : InetAddress.getByAddress(bytes);
-        } catch (UnknownHostException e) {
-            return null;
-        }
+        AddressRules.reachable(address.at("ip"));
     }
 
     private static void port(Field port, boolean named) {
@@ -184,7 +152,7 @@ final class EndpointKinds {
         for (Field address : addresses.items()) {
             switch (type) {
                 case "IPv4", "IPv6" -> ofFamily(address, addresses.path(), type);
-                case "FQDN" -> address.follows(NameRules::dns1123Subdomain);
+                case "FQDN" -> domain(address);
                 default -> {}
             }
         }
@@ -196,6 +164,26 @@ final class EndpointKinds {
         }
         hints(endpoint.at("hints").at("forZones"), NameRules::labelValue);
         hints(endpoint.at("hints").at("forNodes"), NameRules::dns1123Subdomain);
+    }
+
+    private static void domain(Field address) {
+        String name = address.text().replaceFirst("\\.\\z", "");
+        List<String> complaints = NameRules.dns1123Subdomain(name);
+        if (address.empty()) {
+            address.required("");
+        } else if (!complaints.isEmpty()) {
+            address.errors().invalid(address.path(), name, String.join(",", complaints));
+        } else if (!name.contains(".")) {
+            address.errors()
+                    .invalid(
+                            address.path(),
+                            name,
+                            "should be a domain with at least two segments separated by dots");
+        } else {
+            for (String label : name.split("\\.", -1)) {
+                address.errors().invalid(address.path(), label, NameRules.dns1123Label(label));
+            }
+        }
     }
 
     private static void hints(Field hints, Function<String, List<String>> rule) {
@@ -213,14 +201,18 @@ final class EndpointKinds {
     }
 
     private static void ofFamily(Field address, String list, String type) {
-        if (!NameRules.ip(address.text()).isEmpty()) {
-            address.follows(NameRules::ip);
+        List<String> complaints =
+                type.equals("IPv6")
+                        ? AddressRules.canonicalIp(address.text())
+                        : AddressRules.ip(address.text());
+        if (!complaints.isEmpty()) {
+            address.follows(text -> complaints);
             return;
         }
         if (address.text().contains(":") != type.equals("IPv6")) {
             address.called(list).invalid("must be an " + type + " address");
         }
-        reachable(address);
+        AddressRules.reachable(address);
     }
 
     static void sliceUpdate(Field object, JsonNode old) {

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.registry.rules;
 
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.tree.Meta;
 import java.util.List;
@@ -116,7 +117,7 @@ final class EventRules {
     }
 
     private static void atMost(Field text, int characters) {
-        if (text.text().length() > characters) {
+        if (text.bytes() > characters) {
             text.errors()
                     .invalid(text.path(), "", "can have at most " + characters + " characters");
         }

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.registry.rules;
 
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.kubemodel.Trees;
 import java.util.HashSet;
@@ -63,6 +64,7 @@ final class FlowRules {
             level.follows(NameRules::dns1123Subdomain);
         }
         spec.at("rules").items().forEach(FlowRules::rule);
+        FlowDefaults.validate("flowschemas", "FlowSchemaSpec", schema);
         conditions(schema);
     }
 
@@ -255,6 +257,8 @@ final class FlowRules {
                     type.errors()
                             .notSupported(type.path(), type.text(), List.of("Exempt", "Limited"));
         }
+        FlowDefaults.validate(
+                "prioritylevelconfigurations", "PriorityLevelConfigurationSpec", level);
         conditions(level);
     }
 

@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.registry.rules;
 
 import io.jarnetes.apiserver.server.registry.pods.PodParts;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Quantity;

@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.server.admission.policies.PolicyLanguage;
 import io.jarnetes.apiserver.server.cel.Expressions;
 import io.jarnetes.apiserver.server.cel.types.FieldNames;
 import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import java.nio.charset.StandardCharsets;

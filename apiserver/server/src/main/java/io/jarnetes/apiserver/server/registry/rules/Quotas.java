@@ -2,8 +2,8 @@ package io.jarnetes.apiserver.server.registry.rules;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.pods.PodParts;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
-import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
 import java.util.HashSet;
 import java.util.List;
@@ -13,19 +13,6 @@ import tools.jackson.databind.JsonNode;
 
 /** ResourceQuotas. */
 final class Quotas {
-
-    /** Resources that are counted, so their amounts must be whole numbers. */
-    private static final Set<String> COUNTS =
-            Set.of(
-                    "pods",
-                    "resourcequotas",
-                    "services",
-                    "replicationcontrollers",
-                    "secrets",
-                    "configmaps",
-                    "persistentvolumeclaims",
-                    "services.nodeports",
-                    "services.loadbalancers");
 
     private static final Set<String> AMOUNTS =
             Set.of(
@@ -96,29 +83,14 @@ final class Quotas {
         list.entries()
                 .forEach((name, amount) -> {
                     PodParts.resource(name, amount.path(), amount.errors());
-                    boolean huge =
-                            name.startsWith("hugepages-") || name.startsWith("requests.hugepages-");
-                    if (!name.contains("/")
-                            && !huge
-                            && !COUNTS.contains(name)
-                            && !AMOUNTS.contains(name)) {
+                    if (!name.contains("/") && !standard(name)) {
                         amount.errors()
                                 .invalid(
                                         amount.path(),
                                         name,
                                         "must be a standard resource for quota");
                     }
-                    Quantity quantity = amount.quantity();
-                    if (quantity == null) {
-                        return;
-                    }
-                    if (quantity.compareTo(Quantity.ZERO) < 0) {
-                        amount.errors().invalid(amount.path(), quantity.toString(), Field.NEGATIVE);
-                    }
-                    if (COUNTS.contains(name) && quantity.toString().endsWith("m")) {
-                        amount.errors()
-                                .invalid(amount.path(), quantity.toString(), "must be an integer");
-                    }
+                    PodParts.amount(name, amount);
                 });
     }
 
@@ -148,7 +120,10 @@ final class Quotas {
     }
 
     private static boolean standard(String resource) {
-        return COUNTS.contains(resource) || AMOUNTS.contains(resource);
+        return PodParts.isCount(resource)
+                || AMOUNTS.contains(resource)
+                || resource.startsWith("hugepages-")
+                || resource.startsWith("requests.hugepages-");
     }
 
     private static boolean covers(String scope, String resource) {

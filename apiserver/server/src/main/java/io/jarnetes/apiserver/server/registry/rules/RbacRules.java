@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.registry.rules;
 
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import io.jarnetes.apiserver.server.tree.Meta;
@@ -73,17 +74,10 @@ final class RbacRules {
 
     private static void binding(Field binding, List<String> kinds, boolean namespaced) {
         Field role = binding.at("roleRef");
-        is(role.at("apiGroup"), List.of(GROUP));
-        is(role.at("kind"), kinds);
+        role.at("apiGroup").is(List.of(GROUP));
+        role.at("kind").is(kinds);
         role.at("name").needed(name -> NameRules.pathSegment(name, false));
         binding.at("subjects").items().forEach(subject -> subject(subject, namespaced));
-    }
-
-    /** Like {@link Field#supported}, but a missing value is an error, too. */
-    private static void is(Field field, List<String> values) {
-        if (!values.contains(field.text())) {
-            field.errors().notSupported(field.path(), field.text(), values);
-        }
     }
 
     private static void subject(Field subject, boolean namespaced) {
@@ -95,14 +89,14 @@ final class RbacRules {
                     name.follows(NameRules::dns1123Subdomain);
                 }
                 if (!subject.at("apiGroup").empty()) {
-                    is(subject.at("apiGroup"), List.of(""));
+                    subject.at("apiGroup").is(List.of(""));
                 }
                 if (!namespaced) {
                     subject.at("namespace").needed();
                 }
             }
-            case "User", "Group" -> is(subject.at("apiGroup"), List.of(GROUP));
-            default -> is(subject.at("kind"), List.of("ServiceAccount", "User", "Group"));
+            case "User", "Group" -> subject.at("apiGroup").is(List.of(GROUP));
+            default -> subject.at("kind").is(List.of("ServiceAccount", "User", "Group"));
         }
     }
 

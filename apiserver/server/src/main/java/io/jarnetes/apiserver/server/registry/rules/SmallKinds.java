@@ -1,6 +1,8 @@
 package io.jarnetes.apiserver.server.registry.rules;
 
 import io.jarnetes.apiserver.server.registry.pods.PodParts;
+import io.jarnetes.apiserver.server.registry.validation.ConditionRules;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Priority classes, leases, runtime classes, disruption budgets. */
+/** Priority classes, leases, runtime classes, disruption budgets, the status of policies. */
 final class SmallKinds {
 
     private static final long HIGHEST_PRIORITY = 1_000_000_000;
@@ -138,6 +140,11 @@ final class SmallKinds {
         }
     }
 
+    static void runtimeClassUpdate(Field object, JsonNode old) {
+        runtimeClass(object);
+        object.at("handler").unchanged(old.path("handler"));
+    }
+
     static List<String> runtimeClassWarnings(JsonNode object) {
         List<String> warnings = new ArrayList<>();
         JsonNode selector = object.path("scheduling").path("nodeSelector");
@@ -186,9 +193,21 @@ final class SmallKinds {
     }
 
     static void disruptionBudgetStatus(Field object, JsonNode old) {
+        ConditionRules.validate(object.at("status").at("conditions"));
         for (String field :
                 List.of("disruptionsAllowed", "currentHealthy", "desiredHealthy", "expectedPods")) {
             object.at("status").at(field).nonNegative();
         }
+    }
+
+    static void policyStatus(Field policy, JsonNode old) {
+        Field status = policy.at("status");
+        for (Field each : status.at("typeChecking").at("expressionWarnings").items()) {
+            each.at("warning").needed();
+            if (each.at("fieldRef").text().isBlank()) {
+                each.at("fieldRef").required("");
+            }
+        }
+        ConditionRules.validate(status.at("conditions"));
     }
 }

@@ -1,9 +1,12 @@
 package io.jarnetes.apiserver.server.registry.rules;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.registry.validation.NodeLabels;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
+import io.jarnetes.apiserver.server.registry.volumes.PersistentVolumes;
+import io.jarnetes.apiserver.server.registry.volumes.VolumeDrivers;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
@@ -22,6 +25,8 @@ final class StorageKinds {
 
     private static final int MAX_PARAMETERS = 512;
     private static final int MAX_PARAMETER_BYTES = 256 * 1024;
+    private static final int MAX_METADATA_BYTES = 256 * 1024;
+    private static final int MAX_ERROR_BYTES = 1024;
     private static final int MAX_NODE_ID = 256;
     private static final long MIN_TOKEN_SECONDS = 600;
     private static final long MAX_TOKEN_SECONDS = 1L << 32;
@@ -70,6 +75,7 @@ final class StorageKinds {
     }
 
     static void storageClassUpdate(Field object, JsonNode old) {
+        storageClass(object);
         for (String field :
                 List.of("parameters", "provisioner", "reclaimPolicy", "volumeBindingMode")) {
             object.at(field).unchanged(old.path(field));
@@ -121,7 +127,7 @@ final class StorageKinds {
 
     static void attachment(Field object) {
         Field spec = object.at("spec");
-        PersistentVolumes.driver(spec.at("attacher"));
+        VolumeDrivers.csiName(spec.at("attacher"));
         Field source = spec.at("source");
         Field name = source.at("persistentVolumeName");
         boolean inline = source.at("inlineVolumeSpec").set();
@@ -132,6 +138,8 @@ final class StorageKinds {
             source.forbidden(one);
         } else if (name.set() && name.empty()) {
             name.required("must specify non empty persistentVolumeName");
+        } else if (inline) {
+            PersistentVolumes.inline(source.at("inlineVolumeSpec"));
         }
         spec.at("nodeName").follows(NameRules::dns1123Subdomain);
         if (name.set()) {
@@ -144,10 +152,30 @@ final class StorageKinds {
         object.at("spec").unchanged(old.path("spec"), "VolumeAttachmentSpec");
     }
 
+    static void attachmentStatus(Field object, JsonNode old) {
+        Field status = object.at("status");
+        Field metadata = status.at("attachmentMetadata");
+        long bytes =
+                metadata.entries().entrySet().stream()
+                        .mapToLong(each -> each.getKey().length() + each.getValue().bytes())
+                        .sum();
+        if (bytes > MAX_METADATA_BYTES) {
+            object.errors().add(FieldError.tooLong(metadata.path(), MAX_METADATA_BYTES));
+        }
+        for (Field error : List.of(status.at("attachError"), status.at("detachError"))) {
+            if (error.at("message").bytes() > MAX_ERROR_BYTES) {
+                // Upstream's error names the other limit.
+                object.errors()
+                        .add(FieldError.tooLong(error.at("message").path(), MAX_METADATA_BYTES));
+            }
+            error.at("errorCode").between(0, Integer.MAX_VALUE);
+        }
+    }
+
     static void node(Field object) {
         Set<String> names = new HashSet<>();
         for (Field driver : object.at("spec").at("drivers").items()) {
-            PersistentVolumes.driver(driver.at("name"));
+            VolumeDrivers.csiName(driver.at("name"));
             driver.at("nodeID").needed();
             if (driver.at("nodeID").text().length() > MAX_NODE_ID) {
                 driver.at("nodeID").invalid("must be " + MAX_NODE_ID + " characters or less");
@@ -260,7 +288,12 @@ final class StorageKinds {
 
     static void capacityUpdate(Field object, JsonNode old) {
         capacity(object);
-        object.at("nodeTopology").unchanged(old.path("nodeTopology"));
+        Field nodes = object.at("nodeTopology");
+        if (nodes.set() == old.hasNonNull("nodeTopology")) {
+            nodes.unchanged(old.path("nodeTopology"));
+        } else {
+            nodes.invalid(Field.IMMUTABLE);
+        }
         object.at("storageClassName").unchanged(old.path("storageClassName"));
     }
 

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.registry.rules;
 
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import java.net.URI;
@@ -12,7 +13,7 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /** Admission webhooks: for which requests they are called, where and how. */
-final class WebhookRules {
+public final class WebhookRules {
 
     private static final String ANY = "*";
     private static final String FORM = "; desired format: https://host[/path]";
@@ -160,7 +161,7 @@ final class WebhookRules {
         }
     }
 
-    private static void client(Field client) {
+    public static void client(Field client) {
         boolean url = client.at("url").set();
         if (url == client.at("service").set()) {
             client.required("exactly one of url or service is required");
@@ -248,7 +249,7 @@ final class WebhookRules {
         }
     }
 
-    private static void reviews(Field versions) {
+    public static void reviews(Field versions) {
         if (versions.empty()) {
             versions.required("must specify one of " + String.join(", ", REVIEWS));
             return;

@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.registry.rules;
 
 import io.jarnetes.apiserver.server.registry.pods.PodRules;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import tools.jackson.databind.JsonNode;

@@ -71,4 +71,10 @@ public record AddressRange(BigInteger base, int bits, int prefixLength) {
     String at(BigInteger index) {
         return IpAddress.text(IpAddress.bytes(base.add(BigInteger.ONE).add(index), bits));
     }
+
+    /** The range in its canonical spelling. */
+    @Override
+    public String toString() {
+        return IpAddress.text(IpAddress.bytes(base, bits)) + "/" + prefixLength;
+    }
 }

@@ -143,11 +143,9 @@ final class PortAllocation {
      * with externalTrafficPolicy Local need it.
      */
     private void healthPort(ObjectNode spec, Set<Integer> had) {
-        boolean needs =
-                ServiceStrategy.type(spec).equals("LoadBalancer")
-                        && spec.path("externalTrafficPolicy").asString("").equals("Local");
+
         int asked = spec.path("healthCheckNodePort").asInt(0);
-        if (!needs) {
+        if (!ServiceFields.healthChecked(spec)) {
             if (had.contains(asked)) {
                 spec.remove("healthCheckNodePort");
             }

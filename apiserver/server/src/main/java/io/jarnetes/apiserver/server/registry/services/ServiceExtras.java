@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.registry.services;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.AddressWarnings;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.tree.Meta;
 import java.util.ArrayList;
@@ -21,6 +22,14 @@ final class ServiceExtras {
     private static final String HINTS = "service.kubernetes.io/topology-aware-hints";
 
     private ServiceExtras() {}
+
+    static void topology(Field annotations) {
+        Field mode = annotations.key("service.kubernetes.io/topology-mode");
+        Field hints = annotations.key(HINTS);
+        if (mode.set() && hints.set() && !mode.text().equals(hints.text())) {
+            mode.invalid("must match annotations[" + HINTS + "] when both are specified");
+        }
+    }
 
     static void affinity(JsonNode spec, FieldErrors errors) {
         String at = "spec.sessionAffinityConfig";
@@ -68,11 +77,9 @@ final class ServiceExtras {
         }
     }
 
-    static void traffic(JsonNode spec, String type, FieldErrors errors) {
+    static void traffic(JsonNode spec, FieldErrors errors) {
         JsonNode check = spec.path("healthCheckNodePort");
-        boolean checked =
-                type.equals("LoadBalancer")
-                        && spec.path("externalTrafficPolicy").asString("").equals("Local");
+        boolean checked = ServiceFields.healthChecked(spec);
         if (!checked && check.asLong(0) != 0) {
             errors.invalid(
                     "spec.healthCheckNodePort",

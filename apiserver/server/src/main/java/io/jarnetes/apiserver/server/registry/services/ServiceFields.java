@@ -3,16 +3,13 @@ package io.jarnetes.apiserver.server.registry.services;
 import static io.jarnetes.apiserver.server.registry.services.ServiceStrategy.clusterIp;
 import static io.jarnetes.apiserver.server.registry.services.ServiceStrategy.type;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Fields of a Service that depend on its type and on what it had before. */
@@ -50,81 +47,80 @@ final class ServiceFields {
         return ports;
     }
 
+    /** Whether traffic from outside the cluster can reach the Service. */
+    static boolean reachable(JsonNode spec) {
+        return external(spec)
+                || (type(spec).equals("ClusterIP") && !spec.path("externalIPs").isEmpty());
+    }
+
+    /** Whether load balancers check which nodes have endpoints. */
+    static boolean healthChecked(JsonNode spec) {
+        return type(spec).equals("LoadBalancer")
+                && Trees.text(spec, "externalTrafficPolicy").equals("Local");
+    }
+
     /** Removes fields that the new type doesn't use, unless the user has changed them. */
     static void dropForType(ObjectNode spec, JsonNode old) {
-        if (needsClusterIp(old)
-                && !needsClusterIp(spec)
-                && same(spec, old, "clusterIPs")
-                && same(spec, old, "clusterIP")) {
-            spec.remove(
-                    List.of(
-                            "clusterIP",
-                            "clusterIPs",
-                            "ipFamilies",
-                            "ipFamilyPolicy",
-                            "internalTrafficPolicy"));
+        if (needsClusterIp(old) && !needsClusterIp(spec)) {
+            dropUnchanged(spec, old, "clusterIP");
+            if (clusterIp(spec).isEmpty()) {
+                dropUnchanged(spec, old, "clusterIPs");
+            }
+            dropUnchanged(spec, old, "ipFamilies", "ipFamilyPolicy", "internalTrafficPolicy");
         }
-        if (external(old) && !external(spec)) {
-            if (nodePorts(spec).equals(nodePorts(old))) {
-                spec.path("ports")
-                        .forEach(each -> {
-                            if (each instanceof ObjectNode port) {
-                                port.remove("nodePort");
-                            }
-                        });
-            }
-            if (same(spec, old, "externalTrafficPolicy")) {
-                spec.remove("externalTrafficPolicy");
-            }
+        if (external(old) && !external(spec) && nodePorts(old).containsAll(nodePorts(spec))) {
+            Trees.objects(spec, "ports").forEach(port -> port.remove("nodePort"));
+        }
+        if (reachable(old) && !reachable(spec)) {
+            dropUnchanged(spec, old, "externalTrafficPolicy");
         }
         if (type(old).equals("LoadBalancer") && !type(spec).equals("LoadBalancer")) {
-            for (String field :
-                    List.of(
-                            "allocateLoadBalancerNodePorts",
-                            "loadBalancerClass",
-                            "healthCheckNodePort")) {
-                if (same(spec, old, field)) {
-                    spec.remove(field);
-                }
+            dropUnchanged(
+                    spec,
+                    old,
+                    "allocateLoadBalancerNodePorts",
+                    "loadBalancerClass",
+                    "healthCheckNodePort");
+        }
+    }
+
+    private static void dropUnchanged(ObjectNode spec, JsonNode old, String... fields) {
+        for (String field : fields) {
+            if (same(spec, old, field)) {
+                spec.remove(field);
             }
         }
     }
 
-    private static boolean same(JsonNode spec, JsonNode old, String field) {
+    static boolean same(JsonNode spec, JsonNode old, String field) {
         return Meta.semanticallyEqual(spec.get(field), old.get(field));
     }
 
-    /** Keeps allocated values that a PUT leaves out. */
+    /** Keeps allocated values that a PUT leaves out. Ports are recognised by their names. */
     static void keepAllocated(ObjectNode spec, JsonNode old) {
-        if (needsClusterIp(old)
-                && needsClusterIp(spec)
-                && clusterIp(spec).isEmpty()
-                && (spec.path("clusterIPs").isEmpty() || same(spec, old, "clusterIPs"))
-                && old instanceof ObjectNode before) {
-            Meta.copyField(before, spec, "clusterIP");
-            Meta.copyField(before, spec, "clusterIPs");
+        if (needsClusterIp(old) && needsClusterIp(spec)) {
+            keep(spec, old, "clusterIP");
+            keep(spec, old, "clusterIPs");
         }
-        if (needsNodePorts(old) && needsNodePorts(spec)) {
-            for (JsonNode each : spec.path("ports")) {
-                if (each instanceof ObjectNode port && port.path("nodePort").asInt(0) == 0) {
-                    keepNodePort(port, spec, old);
+        if (external(old) && external(spec)) {
+            Set<Integer> asked = nodePorts(spec);
+            Map<String, JsonNode> before = new HashMap<>();
+            old.path("ports").forEach(port -> before.put(Trees.text(port, "name"), port));
+            for (ObjectNode port : Trees.objects(spec, "ports")) {
+                JsonNode same = before.get(Trees.text(port, "name"));
+                if (same != null && !asked.contains(same.path("nodePort").asInt(0))) {
+                    keep(port, same, "nodePort");
                 }
             }
         }
+        if (healthChecked(old) && healthChecked(spec)) {
+            keep(spec, old, "healthCheckNodePort");
+        }
     }
 
-    private static void keepNodePort(ObjectNode port, JsonNode spec, JsonNode old) {
-        for (JsonNode before : old.path("ports")) {
-            int number = before.path("nodePort").asInt(0);
-            boolean matches =
-                    before.path("port").asInt(0) == port.path("port").asInt(0)
-                            && before.path("protocol")
-                                    .asString("TCP")
-                                    .equals(port.path("protocol").asString("TCP"));
-            if (matches && number > 0 && !nodePorts(spec).contains(number)) {
-                port.put("nodePort", number);
-                return;
-            }
+    private static void keep(ObjectNode now, JsonNode old, String field) {
+        if (Trees.unset(now.get(field)) && old.has(field)) {
+            now.set(field, old.get(field).deepCopy());
         }
     }
 
@@ -133,122 +129,8 @@ final class ServiceFields {
      */
     static void normalizeClusterIps(ObjectNode spec, JsonNode old) {
         String one = clusterIp(spec);
-        JsonNode many = spec.path("clusterIPs");
-        if (!one.isEmpty() && many.isEmpty()) {
+        if (!one.isEmpty() && !one.equals(clusterIp(old)) && same(spec, old, "clusterIPs")) {
             spec.putArray("clusterIPs").add(one);
-        } else if (one.isEmpty() && !many.isEmpty()) {
-            boolean cleared = !clusterIp(old).isEmpty();
-            if (cleared && Meta.semanticallyEqual(many, old.get("clusterIPs"))) {
-                spec.remove("clusterIPs");
-            } else {
-                spec.set("clusterIP", many.get(0));
-            }
-        } else if (!one.isEmpty()
-                && !clusterIp(old).isEmpty()
-                && !one.equals(clusterIp(old))
-                && Meta.semanticallyEqual(many, old.get("clusterIPs"))) {
-            spec.putArray("clusterIPs").add(one);
-        }
-    }
-
-    private static void headlessFamilies(ObjectNode spec, String policy) {
-        List<String> families = new ArrayList<>(Trees.texts(spec.path("ipFamilies")));
-        if (families.isEmpty()) {
-            families.add("IPv4");
-        }
-        if (!policy.equals("SingleStack") && families.size() == 1) {
-            families.add(families.getFirst().equals("IPv4") ? "IPv6" : "IPv4");
-        }
-        families.forEach(spec.putArray("ipFamilies")::add);
-    }
-
-    /** Checks the IP families that the client gave, before the missing ones are filled in. */
-    private static void checkFamilies(
-            JsonNode spec, ClusterIps addresses, List<String> families, FieldErrors errors) {
-        String policy = spec.path("ipFamilyPolicy").asString("");
-        boolean single = policy.isEmpty() || policy.equals("SingleStack");
-        if (families.size() > 1 && single) {
-            errors.invalid(
-                    "spec.ipFamilyPolicy",
-                    "SingleStack",
-                    "must be 'RequireDualStack' or 'PreferDualStack' when multiple IP families are"
-                            + " specified");
-            return;
-        }
-        String address = clusterIp(spec);
-        if (!address.isEmpty() && !address.equals("None")) {
-            checkAddress(spec, addresses, families, errors);
-            return;
-        }
-        int i = 0;
-        for (String family : families) {
-            if (!addresses.hasFamily(family) && (family.equals("IPv4") || family.equals("IPv6"))) {
-                errors.invalid(
-                        "spec.ipFamilies[" + i + "]", family, "not configured on this cluster");
-            }
-            i++;
-        }
-    }
-
-    private static void checkAddress(
-            JsonNode spec, ClusterIps addresses, List<String> families, FieldErrors errors) {
-        String address = clusterIp(spec);
-        if (!NameRules.ip(address).isEmpty()) {
-            return;
-        }
-        String family = address.indexOf(':') < 0 ? "IPv4" : "IPv6";
-        if (!families.isEmpty() && !families.getFirst().equals(family)) {
-            errors.invalid(
-                    "spec.clusterIPs[0]",
-                    address,
-                    "expected an "
-                            + families.getFirst()
-                            + " value as indicated by `ipFamilies[0]`");
-        } else if (!addresses.hasFamily(family)) {
-            errors.invalid(
-                    "spec.clusterIPs[0]",
-                    spec.path("clusterIPs"),
-                    family + " is not configured on this cluster");
-        }
-    }
-
-    static void defaultFamilies(ObjectNode spec, ClusterIps addresses, FieldErrors errors) {
-        List<String> families = Trees.texts(spec.path("ipFamilies"));
-        boolean headless = clusterIp(spec).equals("None") && spec.path("selector").isEmpty();
-        if (!headless) {
-            checkFamilies(spec, addresses, families, errors);
-            if (!errors.isEmpty()) {
-                return;
-            }
-        }
-        String policy = spec.path("ipFamilyPolicy").asString("");
-        if (policy.isEmpty()) {
-            policy = headless ? "RequireDualStack" : "SingleStack";
-            spec.put("ipFamilyPolicy", policy);
-        }
-        if (clusterIp(spec).equals("None") && spec.path("selector").isEmpty()) {
-            // Without a selector, users manage the endpoints, which can be of any family.
-            headlessFamilies(spec, policy);
-            return;
-        }
-        if (policy.equals("RequireDualStack") && addresses.families() < 2) {
-            errors.invalid(
-                    "spec.ipFamilyPolicy",
-                    policy,
-                    "this cluster is not configured for dual-stack services");
-            return;
-        }
-        if (families.isEmpty()) {
-            ArrayNode array = spec.putArray("ipFamilies");
-            String ip = clusterIp(spec);
-            String first =
-                    ip.isEmpty() || ip.equals("None")
-                            ? addresses.primaryFamily()
-                            : ip.indexOf(':') < 0 ? "IPv4" : "IPv6";
-            array.add(first);
-            if (!policy.equals("SingleStack") && addresses.families() > 1) {
-                array.add(first.equals("IPv4") ? "IPv6" : "IPv4");
-            }
         }
     }
 }

@@ -73,13 +73,8 @@ public final class ServiceStrategy implements Strategy {
         }
         ServiceFields.normalizeClusterIps(spec, before);
         FieldErrors errors = new FieldErrors();
-        boolean wants = !type(spec).equals("ExternalName");
-        if (wants) {
-            ServiceValidation.families(spec, errors);
-            ServiceValidation.clusterIps(spec, errors);
-            if (errors.isEmpty()) {
-                ServiceFields.defaultFamilies(spec, addresses, errors);
-            }
+        if (ServiceFields.needsClusterIp(spec)) {
+            new IpFamilies(spec, before, addresses, errors).settle();
         }
         if (!errors.isEmpty()) {
             throw invalid(service, errors);
@@ -110,7 +105,7 @@ public final class ServiceStrategy implements Strategy {
             FieldErrors errors) {
         Set<String> had = held(before);
         if (!type(spec).equals("ExternalName") && !clusterIp(spec).equals(NONE)) {
-            addressesFor(context, service, spec, had, reservation, errors);
+            addressesFor(context, service, spec, before, reservation, errors);
         }
         Set<String> has = held(spec);
         had.stream().filter(each -> !has.contains(each)).forEach(reservation.oldAddresses::add);
@@ -129,7 +124,7 @@ public final class ServiceStrategy implements Strategy {
             RequestContext context,
             ObjectNode service,
             ObjectNode spec,
-            Set<String> had,
+            JsonNode before,
             ServiceReservation reservation,
             FieldErrors errors) {
         List<String> wanted = Trees.texts(spec.path("clusterIPs"));
@@ -141,7 +136,8 @@ public final class ServiceStrategy implements Strategy {
                 if (asked.isEmpty()) {
                     asked = addresses.takeAny(families.get(i), service, context.dryRun());
                     reservation.takenAddresses.add(asked);
-                } else if (!had.contains(asked)) {
+                } else if (i >= before.path("clusterIPs").size() && !held(before).contains(asked)) {
+                    // Validation refuses an address in the place of another one.
                     addresses.take(asked, service, context.dryRun());
                     reservation.takenAddresses.add(asked);
                 }

@@ -4,6 +4,8 @@ import static io.jarnetes.apiserver.server.registry.services.ServiceStrategy.clu
 import static io.jarnetes.apiserver.server.registry.services.ServiceStrategy.type;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.validation.AddressRules;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.LoadBalancerStatus;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
@@ -20,9 +22,6 @@ final class ServiceValidation {
 
     private static final List<String> TYPES =
             List.of("ClusterIP", "ExternalName", "LoadBalancer", "NodePort");
-    private static final List<String> FAMILIES = List.of("IPv4", "IPv6");
-    private static final List<String> POLICIES =
-            List.of("PreferDualStack", "RequireDualStack", "SingleStack");
     private static final List<String> PROTOCOLS = List.of("SCTP", "TCP", "UDP");
 
     private ServiceValidation() {}
@@ -30,12 +29,19 @@ final class ServiceValidation {
     static void validate(ObjectNode service, FieldErrors errors) {
         JsonNode spec = service.path("spec");
         String type = type(spec);
+        Field whole = Field.of(service, errors);
+        ServiceExtras.topology(whole.at("metadata").at("annotations"));
         boolean headless = clusterIp(spec).equals("None");
         if (spec.path("ports").isEmpty() && !headless && !type.equals("ExternalName")) {
             errors.required("spec.ports", "");
         }
         if (type.equals("ExternalName")) {
             externalName(spec, errors);
+        } else if (headless && ServiceFields.external(spec)) {
+            errors.invalid(
+                    "spec.clusterIPs[0]",
+                    "None",
+                    "may not be set to 'None' for " + type + " services");
         }
         ports(spec, errors);
         String affinity = spec.path("sessionAffinity").asString("");
@@ -46,41 +52,24 @@ final class ServiceValidation {
         }
         ServiceExtras.affinity(spec, errors);
         MetaValidation.labels(Trees.map(spec.path("selector")), "spec.selector", errors);
-        externalIps(spec, errors);
+        whole.at("spec").at("externalIPs").items().forEach(ServiceValidation::externalIp);
         if (!TYPES.contains(type)) {
             errors.notSupported("spec.type", type, TYPES);
         }
         if (type.equals("ClusterIP")) {
             noNodePorts(spec, errors);
         }
-        sourceRanges(spec, type, errors);
+        sourceRanges(whole, type);
         ServiceExtras.balancer(spec, type, errors);
         traffic(spec, type, errors);
-        ServiceExtras.traffic(spec, type, errors);
-    }
-
-    /** Checks the families before anything is allocated. */
-    static void families(JsonNode spec, FieldErrors errors) {
-        int i = 0;
-        Set<String> seen = new HashSet<>();
-        for (JsonNode each : spec.path("ipFamilies")) {
-            if (!FAMILIES.contains(each.asString(""))) {
-                errors.notSupported("spec.ipFamilies[" + i + "]", each, FAMILIES);
-            }
-            if (!seen.add(each.asString(""))) {
-                errors.duplicate("spec.ipFamilies[" + i + "]", each);
-            }
-            i++;
-        }
-        String policy = spec.path("ipFamilyPolicy").asString("");
-        if (spec.hasNonNull("ipFamilyPolicy") && !POLICIES.contains(policy)) {
-            errors.notSupported("spec.ipFamilyPolicy", policy, POLICIES);
-        }
+        ServiceExtras.traffic(spec, errors);
     }
 
     private static void externalName(JsonNode spec, FieldErrors errors) {
-        if (!spec.path("clusterIPs").isEmpty() || !clusterIp(spec).isEmpty()) {
-            errors.forbidden("spec.clusterIPs", "may not be set for ExternalName services");
+        for (String field : List.of("clusterIPs", "ipFamilies", "ipFamilyPolicy")) {
+            if (!Trees.unset(spec.get(field))) {
+                errors.forbidden("spec." + field, "may not be set for ExternalName services");
+            }
         }
         String name = spec.path("externalName").asString("");
         if (name.isEmpty()) {
@@ -162,22 +151,11 @@ final class ServiceValidation {
         }
     }
 
-    private static void externalIps(JsonNode spec, FieldErrors errors) {
-        int i = 0;
-        for (JsonNode each : spec.path("externalIPs")) {
-            String at = "spec.externalIPs[" + i++ + "]";
-            String ip = each.asString("");
-            List<String> wrong = NameRules.ip(ip);
-            if (!wrong.isEmpty()) {
-                errors.invalid(at, ip, wrong);
-            } else if (ip.startsWith("127.") || ip.equals("::1")) {
-                errors.invalid(at, ip, "may not be in the loopback range (127.0.0.0/8, ::1/128)");
-            } else if (ip.equals("0.0.0.0") || ip.equals("::")) {
-                errors.invalid(at, ip, "may not be unspecified (" + ip + ")");
-            } else if (ip.startsWith("169.254.")) {
-                errors.invalid(
-                        at, ip, "may not be in the link-local range (169.254.0.0/16, fe80::/10)");
-            }
+    private static void externalIp(Field ip) {
+        if (AddressRules.ip(ip.text()).isEmpty()) {
+            AddressRules.reachable(ip);
+        } else {
+            ip.follows(AddressRules::ip);
         }
     }
 
@@ -193,30 +171,36 @@ final class ServiceValidation {
         }
     }
 
-    private static void sourceRanges(JsonNode spec, String type, FieldErrors errors) {
-        JsonNode ranges = spec.path("loadBalancerSourceRanges");
-        if (ranges.isEmpty()) {
-            return;
+    /** The annotation is older than the field, and counts only without it. */
+    private static void sourceRanges(Field service, String type) {
+        Field field =
+                service.at("spec")
+                        .at("loadBalancerSourceRanges")
+                        .called("spec.LoadBalancerSourceRanges");
+        Field annotation =
+                service.at("metadata")
+                        .at("annotations")
+                        .key("service.beta.kubernetes.io/load-balancer-source-ranges");
+        Field ranges = field.empty() ? annotation : field;
+        if (ranges.set() && !type.equals("LoadBalancer")) {
+            ranges.forbidden("may only be used when `type` is 'LoadBalancer'");
         }
-        if (!type.equals("LoadBalancer")) {
-            errors.forbidden(
-                    "spec.LoadBalancerSourceRanges",
-                    "may only be used when `type` is 'LoadBalancer'");
+        field.items().forEach(each -> sourceRange(each, each.text()));
+        if (field.empty() && !annotation.text().isBlank()) {
+            for (String each : annotation.text().split(",", -1)) {
+                sourceRange(annotation, each);
+            }
         }
-        int i = 0;
-        for (JsonNode each : ranges) {
-            // Upstream ignores surrounding blanks, because this was once an annotation.
-            String cidr = each.asString("").strip();
-            errors.invalid(
-                    "spec.LoadBalancerSourceRanges[" + i++ + "]", cidr, NameRules.cidr(cidr));
-        }
+    }
+
+    private static void sourceRange(Field at, String range) {
+        at.errors().invalid(at.path(), range.strip(), AddressRules.cidr(range.strip()));
     }
 
     private static void traffic(JsonNode spec, String type, FieldErrors errors) {
         String policy = spec.path("externalTrafficPolicy").asString("");
-        boolean external = type.equals("NodePort") || type.equals("LoadBalancer");
-        boolean outside = type.equals("ClusterIP") && !spec.path("externalIPs").isEmpty();
-        if (!external && !outside) {
+        boolean external = ServiceFields.external(spec);
+        if (!ServiceFields.reachable(spec)) {
             if (!policy.isEmpty()) {
                 errors.invalid(
                         "spec.externalTrafficPolicy",
@@ -239,43 +223,11 @@ final class ServiceValidation {
         }
     }
 
-    /** Checks the addresses before any are allocated. */
-    static void clusterIps(JsonNode spec, FieldErrors errors) {
-        List<String> ips = Trees.texts(spec.path("clusterIPs"));
-        String type = type(spec);
-        for (int i = 0; i < ips.size(); i++) {
-            String ip = ips.get(i);
-            String at = "spec.clusterIPs[" + i + "]";
-            if (ip.equals("None")) {
-                if (i > 0) {
-                    errors.invalid(
-                            at,
-                            ip,
-                            "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)");
-                } else if (!type.equals("ClusterIP")) {
-                    errors.invalid(at, ip, "may not be set to 'None' for " + type + " services");
-                }
-            } else {
-                errors.invalid(at, ip, NameRules.ip(ip));
-            }
-        }
-        if (!ips.isEmpty() && !ips.getFirst().equals(clusterIp(spec))) {
-            errors.invalid(
-                    "spec.clusterIPs",
-                    spec.path("clusterIPs"),
-                    "first value must match `clusterIP`");
-        }
-    }
-
     static void validateUpdate(ObjectNode service, ObjectNode old, FieldErrors errors) {
         JsonNode spec = service.path("spec");
         JsonNode before = old.path("spec");
-        boolean both = !type(spec).equals("ExternalName") && !type(before).equals("ExternalName");
-        if (both && !clusterIp(spec).equals(clusterIp(before)) && !clusterIp(before).isEmpty()) {
-            errors.invalid(
-                    "spec.clusterIPs[0]",
-                    Trees.texts(spec.path("clusterIPs")).isEmpty() ? null : spec.path("clusterIPs"),
-                    "may not change once set");
+        if (ServiceFields.needsClusterIp(spec) && ServiceFields.needsClusterIp(before)) {
+            IpFamilies.validateUpdate(new Field(spec, "spec", errors), before);
         }
         if (type(spec).equals("LoadBalancer")
                 && type(before).equals("LoadBalancer")
@@ -286,19 +238,13 @@ final class ServiceValidation {
                     spec.get("loadBalancerClass"),
                     "may not change once set");
         }
-        if (checked(spec)
-                && checked(before)
+        if (ServiceFields.healthChecked(spec)
+                && ServiceFields.healthChecked(before)
                 && spec.path("healthCheckNodePort").asInt(0)
                         != before.path("healthCheckNodePort").asInt(0)) {
             errors.forbidden("spec.healthCheckNodePort", "field is immutable");
         }
         validate(service, errors);
-    }
-
-    /** Whether load balancers check which nodes have endpoints. */
-    private static boolean checked(JsonNode spec) {
-        return type(spec).equals("LoadBalancer")
-                && spec.path("externalTrafficPolicy").asString("").equals("Local");
     }
 
     static void validateStatus(ObjectNode service, ObjectNode old, FieldErrors errors) {

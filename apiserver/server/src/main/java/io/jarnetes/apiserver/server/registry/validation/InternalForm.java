@@ -46,6 +46,14 @@ public final class InternalForm {
         return shown;
     }
 
+    /** Like {@link #of}, for a value that may also be a list of this type, or missing. */
+    static JsonNode shown(String type, JsonNode value) {
+        if (value.isArray()) {
+            return list(type, value);
+        }
+        return value.isObject() ? of(type, value) : NODES.nullNode();
+    }
+
     /** The lines in which two values of a type differ, as upstream shows them. */
     public static String diff(String type, JsonNode old, JsonNode now) {
         return UnifiedDiff.of(GoJson.lines(of(type, old), " "), GoJson.lines(of(type, now), " "));
@@ -102,7 +110,8 @@ public final class InternalForm {
         return list;
     }
 
-    private static JsonNode sorted(JsonNode map) {
+    /** A map in the order in which Go prints it. */
+    public static JsonNode sorted(JsonNode map) {
         TreeMap<String, JsonNode> entries = new TreeMap<>();
         map.properties().forEach(each -> entries.put(each.getKey(), each.getValue()));
         ObjectNode sorted = Trees.object();

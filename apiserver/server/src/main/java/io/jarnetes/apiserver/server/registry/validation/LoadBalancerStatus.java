@@ -21,7 +21,7 @@ public final class LoadBalancerStatus {
             String path = at + "[" + i + "]";
             String ip = point.path("ip").asString("");
             if (!ip.isEmpty()) {
-                errors.invalid(path + ".ip", ip, NameRules.ip(ip));
+                errors.invalid(path + ".ip", ip, AddressRules.ip(ip));
             }
             if (modes) {
                 mode(point, path + ".ipMode", !ip.isEmpty(), errors);

@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.registry.validation;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.kubemodel.Trees;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +84,26 @@ public final class MetaValidation {
         validateFinalizers(object, errors);
     }
 
+    /** Checks the metadata in the template of a claim, which has only labels and annotations. */
+    public static void validateTemplate(Field metadata) {
+        annotations(
+                Trees.map(metadata.value(), "annotations"),
+                metadata.path() + ".annotations",
+                metadata.errors());
+        labels(
+                Trees.map(metadata.value(), "labels"),
+                metadata.path() + ".labels",
+                metadata.errors());
+        for (String name : metadata.value().propertyNames()) {
+            if (!name.equals("labels")
+                    && !name.equals("annotations")
+                    && !Trees.unset(metadata.value().get(name))) {
+                // Upstream derives the path from the name in Go.
+                metadata.at(name.equals("uid") ? "uID" : name).forbidden("cannot be set");
+            }
+        }
+    }
+
     private static void validateChange(ObjectNode object, ObjectNode old, FieldErrors errors) {
         if (Meta.deleting(old)) {
             TreeSet<String> added = new TreeSet<>(Meta.finalizers(object));
@@ -147,7 +168,9 @@ public final class MetaValidation {
         for (JsonNode reference : references) {
             String at = field;
             String apiVersion = reference.path("apiVersion").asString("");
-            if (apiVersion.isEmpty() || apiVersion.endsWith("/")) {
+            if (apiVersion.isEmpty()
+                    || apiVersion.endsWith("/")
+                    || apiVersion.indexOf('/') != apiVersion.lastIndexOf('/')) {
                 errors.invalid(at + ".apiVersion", apiVersion, "version must not be empty");
             }
             for (String name : List.of("kind", "name", "uid")) {
@@ -155,7 +178,8 @@ public final class MetaValidation {
                     errors.invalid(at + "." + name, "", "must not be empty");
                 }
             }
-            if (apiVersion.equals("v1") && reference.path("kind").asString("").equals("Event")) {
+            if ((apiVersion.equals("v1") || apiVersion.equals("/v1"))
+                    && reference.path("kind").asString("").equals("Event")) {
                 errors.invalid(at, reference, "/v1, Kind=Event is disallowed from being an owner");
             }
             if (reference.path("controller").asBoolean(false)) {
@@ -196,12 +220,14 @@ public final class MetaValidation {
         List<String> finalizers = Meta.finalizers(object);
         for (int i = 0; i < finalizers.size(); i++) {
             String each = finalizers.get(i);
-            if (!each.contains("/") && !STANDARD_FINALIZERS.contains(each)) {
-                errors.invalid(
-                        "metadata.finalizers[" + i + "]",
-                        each,
-                        "name is neither a standard finalizer name nor is it fully qualified");
-            }
+            errors.invalid("metadata.finalizers[" + i + "]", each, knownFinalizer(each));
         }
+    }
+
+    /** The rule of {@link #validateFinalizers} for one name. */
+    public static List<String> knownFinalizer(String name) {
+        return name.contains("/") || STANDARD_FINALIZERS.contains(name)
+                ? List.of()
+                : List.of("name is neither a standard finalizer name nor is it fully qualified");
     }
 }

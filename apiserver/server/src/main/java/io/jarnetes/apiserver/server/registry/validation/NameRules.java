@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.registry.validation;
 
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +21,7 @@ public final class NameRules {
     private static final String HTTP_PATH = "[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+";
 
     private static final Pattern LABEL_PATTERN = Pattern.compile(LABEL);
-    private static final Pattern SUBDOMAIN_PATTERN = Pattern.compile(SUBDOMAIN);
+    private static final Pattern SUBDOMAIN_PATTERN = dotted("", LABEL);
     private static final Pattern LABEL_1035_PATTERN = Pattern.compile(LABEL_1035);
     private static final Pattern QUALIFIED_PATTERN = Pattern.compile(QUALIFIED);
     private static final Pattern LABEL_VALUE_PATTERN = Pattern.compile(LABEL_VALUE);
@@ -61,7 +60,7 @@ public final class NameRules {
         return check(
                 value,
                 SUBDOMAIN_LENGTH,
-                Pattern.compile(expression),
+                dotted("", label),
                 () ->
                         regex(
                                 "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric"
@@ -215,63 +214,13 @@ public final class NameRules {
                 : List.of(regex("Invalid path", HTTP_PATH));
     }
 
-    /** An IP address of either family, as old fields accept it. */
-    public static List<String> ip(String value) {
-        if (IpAddress.bytes(value) != null) {
-            return List.of();
-        }
-        return List.of(
-                IpAddress.sloppy(value) != null
-                        ? "must not have leading 0s"
-                        : "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)");
-    }
-
-    /** A network of either family, as old fields accept it. */
-    public static List<String> cidr(String value) {
-        return isCidr(value)
-                ? List.of()
-                : List.of("must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)");
-    }
-
-    /** A network as new fields accept it: all bits after the prefix are zero. */
-    public static List<String> strictCidr(String value) {
-        int end = value.indexOf('/');
-        boolean padded =
-                end > 0
-                        && IpAddress.bytes(value.substring(0, end)) == null
-                        && IpAddress.sloppy(value.substring(0, end)) != null;
-        if (padded) {
-            return List.of("must not have leading 0s in IP or prefix length");
-        }
-        List<String> complaints = cidr(value);
-        int slash = value.indexOf('/');
-        byte[] address = slash < 0 ? null : IpAddress.bytes(value.substring(0, slash));
-        if (!complaints.isEmpty() || address == null) {
-            return complaints;
-        }
-        int zeros = address.length * 8 - Integer.parseInt(value.substring(slash + 1));
-        boolean clean = new BigInteger(1, address).getLowestSetBit() >= zeros;
-        return clean || new BigInteger(1, address).signum() == 0
-                ? List.of()
-                : List.of("must not have bits set beyond the prefix length");
-    }
-
-    private static boolean isCidr(String value) {
-        int slash = value.indexOf('/');
-        byte[] address = slash < 0 ? null : IpAddress.bytes(value.substring(0, slash));
-        String length = value.substring(slash + 1);
-        return address != null
-                && length.matches("[0-9]{1,3}")
-                && Integer.parseInt(length) <= address.length * 8;
-    }
-
     /** {@code *.example.com}. */
     public static List<String> wildcardSubdomain(String value) {
         String expression = "\\*\\." + SUBDOMAIN;
         return check(
                 value,
                 SUBDOMAIN_LENGTH,
-                Pattern.compile(expression),
+                dotted("\\*\\.", LABEL),
                 () ->
                         regex(
                                 "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid"
@@ -279,6 +228,11 @@ public final class NameRules {
                                         + " characters, '-' or '.' and end with an alphanumeric character",
                                 expression,
                                 "*.example.com"));
+    }
+
+    /** Whether Kubernetes itself defines the resource with this name. */
+    public static boolean isNativeResource(String name) {
+        return !name.contains("/") || name.contains("kubernetes.io/");
     }
 
     /** The name of a port. */
@@ -341,5 +295,23 @@ public final class NameRules {
 
     private static String tooLong(int length) {
         return "must be no more than " + length + " characters";
+    }
+
+    /**
+     * Labels with dots between them. Java matches a possessive repetition without recursion, so a
+     * name with very many labels can't overflow the stack.
+     */
+    private static Pattern dotted(String prefix, String label) {
+        return Pattern.compile(prefix + label + "(?:\\." + label + ")*+");
+    }
+
+    /** An IP address of either family, as the formats of schemas accept it. */
+    public static List<String> ip(String value) {
+        return IpAddress.bytes(value) != null ? List.of() : AddressRules.ip(value);
+    }
+
+    /** A network of either family, as the formats of schemas accept it. */
+    public static List<String> cidr(String value) {
+        return AddressRules.cidr(value).stream().filter(why -> why.contains("valid CIDR")).toList();
     }
 }

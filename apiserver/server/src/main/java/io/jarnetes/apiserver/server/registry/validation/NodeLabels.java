@@ -2,21 +2,26 @@ package io.jarnetes.apiserver.server.registry.validation;
 
 import java.util.Map;
 
-/** Labels of nodes that have new names. */
+/** Labels of nodes that are deprecated. */
 public final class NodeLabels {
 
-    private static final Map<String, String> DEPRECATED =
+    private record Renamed(String since, String name) {}
+
+    private static final Map<String, Renamed> BETA =
             Map.of(
                     "beta.kubernetes.io/arch",
-                    "deprecated since v1.14; use \"kubernetes.io/arch\" instead",
+                    new Renamed("v1.14", "kubernetes.io/arch"),
                     "beta.kubernetes.io/os",
-                    "deprecated since v1.14; use \"kubernetes.io/os\" instead",
+                    new Renamed("v1.14", "kubernetes.io/os"),
                     "failure-domain.beta.kubernetes.io/region",
-                    "deprecated since v1.17; use \"topology.kubernetes.io/region\" instead",
+                    new Renamed("v1.17", "topology.kubernetes.io/region"),
                     "failure-domain.beta.kubernetes.io/zone",
-                    "deprecated since v1.17; use \"topology.kubernetes.io/zone\" instead",
+                    new Renamed("v1.17", "topology.kubernetes.io/zone"),
                     "beta.kubernetes.io/instance-type",
-                    "deprecated since v1.17; use \"node.kubernetes.io/instance-type\" instead",
+                    new Renamed("v1.17", "node.kubernetes.io/instance-type"));
+
+    private static final Map<String, String> OTHERS =
+            Map.of(
                     "app.kubernetes.io/created-by",
                     "deprecated since v1.9",
                     "scheduler.alpha.kubernetes.io/preferAvoidPods",
@@ -28,6 +33,15 @@ public final class NodeLabels {
 
     /** The deprecation message for a label; empty if it isn't deprecated. */
     public static String deprecation(String label) {
-        return DEPRECATED.getOrDefault(label, "");
+        Renamed renamed = BETA.get(label);
+        return renamed == null
+                ? OTHERS.getOrDefault(label, "")
+                : "deprecated since " + renamed.since + "; use \"" + renamed.name + "\" instead";
+    }
+
+    /** The name that has replaced a beta label; any other label keeps its own. */
+    public static String stableName(String label) {
+        Renamed renamed = BETA.get(label);
+        return renamed == null ? label : renamed.name;
     }
 }

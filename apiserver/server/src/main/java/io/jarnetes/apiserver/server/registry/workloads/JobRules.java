@@ -3,12 +3,15 @@ package io.jarnetes.apiserver.server.registry.workloads;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.pods.PodRules;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The rules for the spec of a Job, also in a CronJob's template; errors come in upstream's order.
@@ -73,7 +76,8 @@ final class JobRules {
      * Checks that an update changes only fields that can change. The completions of an indexed Job
      * can.
      */
-    void validateUpdate(JsonNode spec, JsonNode old, String path, FieldErrors errors) {
+    void validateUpdate(JsonNode spec, JsonNode oldJob, String path, FieldErrors errors) {
+        JsonNode old = oldJob.path("spec");
         validateSpec(spec, path, errors);
         if (!spec.path("completionMode").asString("").equals(INDEXED)) {
             immutable(spec, old, path, "completions", errors);
@@ -85,7 +89,11 @@ final class JobRules {
                     "can only be modified in tandem with " + path + ".parallelism");
         }
         immutable(spec, old, path, "selector", errors);
-        if (!old.path("suspend").asBoolean(false)) {
+        if (isIdle(oldJob)) {
+            idleTemplate(
+                    new Field(spec, path, errors).at("template").at("spec"),
+                    old.at("/template/spec"));
+        } else {
             immutable(spec, old, path, "template", errors);
         }
         for (String field :
@@ -97,6 +105,32 @@ final class JobRules {
                         "successPolicy")) {
             immutable(spec, old, path, field, errors);
         }
+    }
+
+    /** Whether a Job is suspended, and its controller has no pods for it. */
+    private static boolean isIdle(JsonNode job) {
+        JsonNode status = job.path("status");
+        return Trees.flag(job, "spec", "suspend")
+                && status.path("active").asLong(0) == 0
+                && (!status.hasNonNull("startTime")
+                        || JobStatusRules.value(status, "Suspended").equals("True"));
+    }
+
+    /** A queue may decide where an idle Job runs and with what resources, but not what it runs. */
+    private static void idleTemplate(Field pod, JsonNode old) {
+        if (!Meta.semanticallyEqual(work(pod.value()), work(old))) {
+            pod.invalidAs("PodSpec", Field.IMMUTABLE);
+        }
+    }
+
+    private static JsonNode work(JsonNode podSpec) {
+        ObjectNode copy = podSpec instanceof ObjectNode spec ? spec.deepCopy() : Trees.object();
+        copy.remove(List.of("nodeSelector", "tolerations", "schedulingGates"));
+        Trees.child(copy, "affinity").remove("nodeAffinity");
+        for (String list : List.of("containers", "initContainers")) {
+            Trees.objects(copy, list).forEach(container -> container.remove("resources"));
+        }
+        return copy;
     }
 
     private static void immutable(

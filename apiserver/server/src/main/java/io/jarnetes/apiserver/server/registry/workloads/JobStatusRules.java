@@ -52,8 +52,8 @@ final class JobStatusRules {
     }
 
     private void uncounted() {
+        Set<String> seen = new HashSet<>();
         for (String list : List.of("succeeded", "failed")) {
-            Set<String> seen = new HashSet<>();
             JsonNode uids = status.path("uncountedTerminatedPods").path(list);
             for (int i = 0; i < uids.size(); i++) {
                 String path = "status.uncountedTerminatedPods." + list + "[" + i + "]";
@@ -285,7 +285,8 @@ final class JobStatusRules {
         return value == null || value.isNull() ? Trees.object().path(field) : value;
     }
 
-    private static String value(JsonNode status, String condition) {
+    /** The status of a condition; empty if the Job doesn't have it. */
+    static String value(JsonNode status, String condition) {
         for (JsonNode each : status.path("conditions")) {
             if (each.path("type").asString("").equals(condition)) {
                 return each.path("status").asString("");

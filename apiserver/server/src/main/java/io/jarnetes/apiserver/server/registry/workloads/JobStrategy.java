@@ -6,12 +6,17 @@ import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.pods.PodRules;
 import io.jarnetes.apiserver.server.registry.pods.PodWarnings;
+import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -66,6 +71,10 @@ public final class JobStrategy implements Strategy {
             generatedSelector(job, spec, errors);
         }
         rules.validateSpec(spec, "spec", errors);
+        if (!spec.hasNonNull("selector")) {
+            errors.required("spec.selector", "");
+        }
+        SelectorRules.validate(spec.path("selector"), "spec.selector", errors);
         if (SelectorRules.isValid(spec.path("selector"))) {
             SelectorRules.matchesTemplate(
                     spec.path("selector"),
@@ -93,14 +102,25 @@ public final class JobStrategy implements Strategy {
         }
     }
 
+    /** Without {@code manualSelector}, a Job's pods can't pass for those of another Job. */
     private static void generatedSelector(ObjectNode job, JsonNode spec, FieldErrors errors) {
-        ObjectNode expected = Trees.object();
-        expected.putObject("matchLabels").put(CONTROLLER_UID, Meta.uid(job));
-        ObjectNode legacy = Trees.object();
-        legacy.putObject("matchLabels").put("controller-uid", Meta.uid(job));
+        Field labels = new Field(spec, "spec", errors).at("template").at("metadata").at("labels");
+        Map<String, String> expected = new HashMap<>();
+        for (String key : List.of("controller-uid", "job-name", CONTROLLER_UID, JOB_NAME)) {
+            String value = key.endsWith("uid") ? Meta.uid(job) : Meta.name(job);
+            expected.put(key, value);
+            Field label = labels.key(key);
+            if (!label.set()) {
+                label.required("must be '" + value + "'");
+            } else if (!label.text().equals(value)) {
+                errors.invalid(
+                        label.path(),
+                        InternalForm.sorted(labels.value()),
+                        "must be '" + value + "'");
+            }
+        }
         JsonNode selector = spec.path("selector");
-        if (!Meta.semanticallyEqual(selector, expected)
-                && !Meta.semanticallyEqual(selector, legacy)) {
+        if (SelectorRules.isValid(selector) && !LabelSelector.of(selector).matches(expected)) {
             errors.invalid("spec.selector", selector, "`selector` not auto-generated");
         }
     }
@@ -108,7 +128,7 @@ public final class JobStrategy implements Strategy {
     @Override
     public void validateUpdate(ObjectNode job, ObjectNode old, FieldErrors errors) {
         validate(job, errors);
-        rules.validateUpdate(job.path("spec"), old.path("spec"), "spec", errors);
+        rules.validateUpdate(job.path("spec"), old, "spec", errors);
     }
 
     @Override

@@ -6,8 +6,10 @@ import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.pods.PodRules;
 import io.jarnetes.apiserver.server.registry.pods.PodWarnings;
 import io.jarnetes.apiserver.server.registry.rules.CheckedStrategies;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
+import io.jarnetes.apiserver.server.registry.volumes.VolumeClaims;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import java.util.HashSet;
@@ -84,26 +86,15 @@ public final class WorkloadStrategy implements Strategy {
 
     @Override
     public void prepareForCreate(RequestContext context, ObjectNode object) {
-        if (kind == Kind.STATEFUL_SET) {
-            dropUngated(object);
-        } else if (kind == Kind.DAEMON_SET) {
+        if (kind == Kind.DAEMON_SET) {
             Trees.child(Meta.of(object), "annotations").put(TEMPLATE_GENERATION, "1");
         }
     }
 
     @Override
     public void prepareForUpdate(RequestContext context, ObjectNode object, ObjectNode old) {
-        if (kind == Kind.STATEFUL_SET) {
-            dropUngated(object);
-        } else if (kind == Kind.DAEMON_SET) {
+        if (kind == Kind.DAEMON_SET) {
             templateGeneration(object, old);
-        }
-    }
-
-    /** Removes fields of features that are off by default. */
-    private static void dropUngated(ObjectNode object) {
-        if (object.at("/spec/updateStrategy/rollingUpdate") instanceof ObjectNode rolling) {
-            rolling.remove("maxUnavailable");
         }
     }
 
@@ -199,6 +190,12 @@ public final class WorkloadStrategy implements Strategy {
                             errors);
             case DAEMON_SET ->
                     DAEMON_COUNTERS.forEach(field -> nonNegative(status, "status", field, errors));
+        }
+        // The count is a part of the hash by which a controller finds its revisions.
+        JsonNode collisions = status.path("collisionCount");
+        if (collisions.asLong(Long.MIN_VALUE)
+                < old.path("status").path("collisionCount").asLong(Long.MIN_VALUE)) {
+            errors.invalid("status.collisionCount", collisions.asLong(0), "cannot be decremented");
         }
     }
 
@@ -306,8 +303,9 @@ public final class WorkloadStrategy implements Strategy {
         }
         JsonNode claims = spec.path("volumeClaimTemplates");
         for (int i = 0; i < claims.size(); i++) {
-            CheckedStrategies.claimTemplate(
-                    claims.path(i), "spec.volumeClaimTemplates[" + i + "]", errors);
+            VolumeClaims.claimSpec(
+                    new Field(claims.path(i), "spec.volumeClaimTemplates[" + i + "]", errors)
+                            .at("spec"));
         }
         nonNegative(spec, "replicas", errors);
         nonNegative(spec, "minReadySeconds", errors);

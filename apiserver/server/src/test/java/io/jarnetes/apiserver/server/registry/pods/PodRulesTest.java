@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.generic.UpdateRules;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 class PodRulesTest {
 
@@ -24,16 +26,42 @@ class PodRulesTest {
 
     @Test
     void privilegedContainersNeedAllowPrivileged() {
-        assertThat(errors(true)).isEmpty();
-        assertThat(errors(false))
+        assertThat(errors(TEMPLATE, true)).isEmpty();
+        assertThat(errors(TEMPLATE, false))
                 .containsExactly(
                         "template.spec.containers[0].securityContext.privileged: Forbidden:"
                                 + " disallowed by cluster policy");
     }
 
-    private static List<String> errors(boolean allowPrivileged) {
+    @Test
+    void hostProcessesNeedAllowPrivileged() {
+        JsonNode template = TEMPLATE.deepCopy();
+        template.withObject("/spec").put("hostNetwork", true);
+        template.withObject("/spec/containers/0")
+                .putObject("securityContext")
+                .putObject("windowsOptions")
+                .put("hostProcess", true);
+        assertThat(errors(template, true)).isEmpty();
+        assertThat(errors(template, false))
+                .containsExactly(
+                        "template.spec: Forbidden: hostProcess containers are disallowed by cluster policy");
+    }
+
+    @Test
+    void aStoredPrivilegedContainerIsNoExcuse() {
+        UpdateRules rules =
+                (object, old, found) ->
+                        new PodRules(false).validateTemplate(object, "template", found);
         FieldErrors errors = new FieldErrors();
-        new PodRules(allowPrivileged).validateTemplate(TEMPLATE, "template", errors);
+        rules.onlyNewErrors().validate((ObjectNode) TEMPLATE, (ObjectNode) TEMPLATE, errors);
+        assertThat(errors.all())
+                .extracting(FieldError::detail)
+                .containsExactly("disallowed by cluster policy");
+    }
+
+    private static List<String> errors(JsonNode template, boolean allowPrivileged) {
+        FieldErrors errors = new FieldErrors();
+        new PodRules(allowPrivileged).validateTemplate(template, "template", errors);
         return errors.all().stream().map(FieldError::toString).toList();
     }
 }

@@ -1,20 +1,23 @@
-package io.jarnetes.apiserver.server.registry.rules;
+package io.jarnetes.apiserver.server.registry.volumes;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.registry.pods.PodParts;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
+import io.jarnetes.apiserver.server.registry.validation.NodeLabels;
+import io.jarnetes.apiserver.server.registry.validation.NodeSelectorRules;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Quantity;
+import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** PersistentVolumes. */
-final class PersistentVolumes {
+public final class PersistentVolumes {
 
     private static final List<String> RECLAIM = List.of("Delete", "Recycle", "Retain");
 
@@ -27,8 +30,6 @@ final class PersistentVolumes {
                     Map.entry("storageOS", "v1.22, non-functional in v1.25+"),
                     Map.entry("glusterfs", "v1.25, non-functional in v1.26+"),
                     Map.entry("rbd", "v1.28, non-functional in v1.31+"));
-
-    private static final int DRIVER_LENGTH = 63;
 
     /** The sources of a volume, in the order in which upstream checks them. */
     private static final List<String> SOURCES =
@@ -75,6 +76,9 @@ final class PersistentVolumes {
                     "azureDisk",
                     "photonPersistentDisk");
 
+    private static final String INLINE = " in the context of inline volumes";
+    private static final String EXPAND_SECRET = "controllerExpandSecretRef";
+
     private PersistentVolumes() {}
 
     /** Checks the annotation for mount options, which is older than the field. */
@@ -85,7 +89,7 @@ final class PersistentVolumes {
         }
     }
 
-    static void volume(Field volume) {
+    public static void volume(Field volume) {
         Field spec = volume.at("spec");
         spec.at("accessModes").needed();
         VolumeParts.accessModes(spec.at("accessModes"));
@@ -95,15 +99,15 @@ final class PersistentVolumes {
         }
         Field affinity = spec.at("nodeAffinity");
         if (affinity.at("required").set()) {
-            PodParts.nodeSelector(
+            NodeSelectorRules.validate(
                     affinity.at("required").value(), affinity.path() + ".required", spec.errors());
         } else if (affinity.set()) {
             affinity.at("required").required("must specify required node constraints");
         }
-        source(spec);
+        source(spec, volume.at("metadata").at("name").text());
         Field path = spec.at("hostPath").at("path");
         if (spec.at("persistentVolumeReclaimPolicy").text().equals("Recycle")
-                && path.text().replaceAll("/+", "/").equals("/")) {
+                && isRoot(path.text())) {
             spec.at("persistentVolumeReclaimPolicy")
                     .forbidden("may not be 'recycle' for a hostPath mount of '/'");
         }
@@ -111,10 +115,53 @@ final class PersistentVolumes {
             spec.at("storageClassName").follows(NameRules::dns1123Subdomain);
         }
         spec.at("volumeMode").supported(VolumeParts.MODES);
-        if (!spec.at("volumeAttributesClassName").empty()) {
-            spec.at("volumeAttributesClassName").follows(NameRules::dns1123Subdomain);
-        }
+        attributesClass(spec);
         mountOptions(volume);
+    }
+
+    private static boolean isRoot(String path) {
+        return path.startsWith("/")
+                && Arrays.stream(path.split("/"))
+                        .allMatch(part -> part.isEmpty() || part.equals("."));
+    }
+
+    private static void attributesClass(Field spec) {
+        Field name = spec.at("volumeAttributesClassName");
+        if (name.set() && name.empty()) {
+            name.required("an empty string is disallowed");
+        }
+        name.unlessEmpty(NameRules::dns1123Subdomain);
+        if (name.set() && !spec.at("csi").set()) {
+            spec.at("csi").required("has to be specified when using volumeAttributesClassName");
+        }
+    }
+
+    /** Checks the spec of a volume that exists only inside a VolumeAttachment. */
+    public static void inline(Field spec) {
+        notInline(spec.at("claimRef"));
+        notInline(spec.at("capacity"));
+        if (!spec.at("csi").set()) {
+            spec.at("csi").required("has to be specified" + INLINE);
+        }
+        spec.at("accessModes").needed();
+        VolumeParts.accessModes(spec.at("accessModes"));
+        Field reclaim = spec.at("persistentVolumeReclaimPolicy");
+        if (!reclaim.empty() && !reclaim.text().equals("Retain")) {
+            reclaim.forbidden("may only be Retain" + INLINE);
+        }
+        notInline(spec.at("nodeAffinity"));
+        source(spec, "");
+        notInline(spec.at("storageClassName"));
+        Field mode = spec.at("volumeMode");
+        if (mode.set() && !mode.text().equals("Filesystem")) {
+            mode.forbidden("may not specify volumeMode other than Filesystem" + INLINE);
+        }
+    }
+
+    private static void notInline(Field field) {
+        if (field.set()) {
+            field.forbidden("may not be specified" + INLINE);
+        }
     }
 
     private static void capacity(Field capacity) {
@@ -134,7 +181,7 @@ final class PersistentVolumes {
         }
     }
 
-    private static void source(Field spec) {
+    private static void source(Field spec, String name) {
         int sources = 0;
         for (String type : SOURCES) {
             Field source = spec.at(type);
@@ -146,16 +193,9 @@ final class PersistentVolumes {
                         .forbidden("may not specify more than 1 volume type");
                 continue;
             }
-            switch (type) {
-                case "local" -> {
-                    local(source.at("path"));
-                    if (!spec.at("nodeAffinity").set()) {
-                        spec.at("nodeAffinity").required("Local volume requires node affinity");
-                    }
-                }
-                case "csi" -> csi(source);
-                default ->
-                        PodParts.volumeSource(type, source.value(), source.path(), source.errors());
+            VolumeDrivers.ofVolume(type, spec, name);
+            if (type.equals("local") && !spec.at("nodeAffinity").set()) {
+                spec.at("nodeAffinity").required("Local volume requires node affinity");
             }
         }
         if (sources == 0) {
@@ -163,43 +203,7 @@ final class PersistentVolumes {
         }
     }
 
-    private static void local(Field path) {
-        if (path.empty()) {
-            path.required("");
-        } else if (List.of(path.text().split("/", -1)).contains("..")) {
-            path.invalid("must not contain '..'");
-        }
-    }
-
-    private static void csi(Field csi) {
-        driver(csi.at("driver"));
-        csi.at("volumeHandle").needed();
-        for (String secret :
-                List.of(
-                        "controllerPublishSecretRef",
-                        "controllerExpandSecretRef",
-                        "nodePublishSecretRef",
-                        "nodeExpandSecretRef")) {
-            if (csi.at(secret).set()) {
-                csi.at(secret).at("name").needed();
-                csi.at(secret).at("namespace").needed();
-            }
-        }
-    }
-
-    /** Checks the name of a CSI driver. */
-    static void driver(Field name) {
-        if (name.empty()) {
-            name.required("");
-            return;
-        }
-        if (name.text().length() > DRIVER_LENGTH) {
-            name.errors().add(FieldError.tooLong(name.path(), DRIVER_LENGTH));
-        }
-        name.follows(text -> NameRules.dns1123Subdomain(text.toLowerCase(Locale.ROOT)));
-    }
-
-    static void volumeUpdate(Field volume, JsonNode old) {
+    public static void volumeUpdate(Field volume, JsonNode old) {
         volume(volume);
         Field spec = volume.at("spec");
         JsonNode before = old.path("spec");
@@ -207,13 +211,15 @@ final class PersistentVolumes {
                 SOURCES.stream()
                         .allMatch(type ->
                                 Meta.semanticallyEqual(
-                                        immutable(spec.value(), type), immutable(before, type)));
+                                        immutable(spec.value().path(type), before.path(type)),
+                                        before.path(type)));
         if (!same) {
             String diff = InternalForm.diff("PersistentVolumeSource", before, spec.value());
             spec.called("spec.persistentvolumesource")
                     .forbidden("spec.persistentvolumesource is immutable after creation\n" + diff);
         }
         spec.at("volumeMode").called("volumeMode").unchanged(before.path("volumeMode"));
+        sameNodes(spec.at("nodeAffinity").called("nodeAffinity"), before.path("nodeAffinity"));
         if (before.hasNonNull("volumeAttributesClassName")
                 && !spec.at("volumeAttributesClassName").set()) {
             spec.at("volumeAttributesClassName")
@@ -221,24 +227,47 @@ final class PersistentVolumes {
         }
     }
 
-    /** The source without the secret for expansion, which can be set later. */
-    private static JsonNode immutable(JsonNode spec, String type) {
-        JsonNode source = spec.path(type);
-        if (type.equals("csi") && source.isObject()) {
-            ObjectNode copy = (ObjectNode) source.deepCopy();
-            copy.remove("controllerExpandSecretRef");
-            return copy;
+    /** The source without a new secret for expansion, which can be set once. */
+    private static JsonNode immutable(JsonNode source, JsonNode before) {
+        if (source instanceof ObjectNode object && !before.hasNonNull(EXPAND_SECRET)) {
+            return object.deepCopy().without(EXPAND_SECRET);
         }
         return source;
     }
 
-    static List<String> volumeWarnings(JsonNode volume) {
+    /** Once a volume has a node affinity, only the deprecated names of labels in it can change. */
+    private static void sameNodes(Field affinity, JsonNode old) {
+        JsonNode renamed = old.deepCopy();
+        List<JsonNode> before = renamed.findParents("key");
+        List<JsonNode> now = affinity.value().findParents("key");
+        for (int i = 0; i < Math.min(before.size(), now.size()); i++) {
+            String key = Trees.text(now.get(i), "key");
+            if (key.equals(NodeLabels.stableName(Trees.text(before.get(i), "key")))) {
+                ((ObjectNode) before.get(i)).put("key", key);
+            }
+        }
+        if (old.isObject() && !Meta.semanticallyEqual(affinity.value(), renamed)) {
+            affinity.invalidAs(
+                    "VolumeNodeAffinity",
+                    Field.IMMUTABLE + ", except for updating from beta label to GA");
+        }
+    }
+
+    public static List<String> volumeWarnings(JsonNode volume) {
         List<String> warnings = new ArrayList<>();
         VolumeParts.deprecatedClass(volume, warnings);
         if (volume.at("/spec/persistentVolumeReclaimPolicy").asString("").equals("Recycle")) {
             warnings.add(
                     "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated."
                             + " Instead, the recommended approach is to use dynamic provisioning.");
+        }
+        JsonNode terms = volume.at("/spec/nodeAffinity/required/nodeSelectorTerms");
+        for (int i = 0; i < terms.size(); i++) {
+            NodeSelectorRules.warn(
+                    terms.get(i),
+                    "spec.nodeAffinity.required.nodeSelectorTerms[" + i + "]",
+                    false,
+                    warnings);
         }
         for (Map.Entry<String, String> gone : GONE) {
             if (volume.path("spec").hasNonNull(gone.getKey())) {

@@ -1,6 +1,7 @@
-package io.jarnetes.apiserver.server.registry.rules;
+package io.jarnetes.apiserver.server.registry.volumes;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.FractionalBytes;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
@@ -10,19 +11,28 @@ import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** PersistentVolumeClaims. */
-final class VolumeClaims {
+public final class VolumeClaims {
+
+    private static final List<String> RESIZE_STATES =
+            List.of(
+                    "ControllerResizeInProgress",
+                    "ControllerResizeInfeasible",
+                    "NodeResizeInProgress",
+                    "NodeResizeInfeasible",
+                    "NodeResizePending");
 
     private VolumeClaims() {}
 
-    static void claim(Field claim) {
+    public static void claim(Field claim) {
         claimSpec(claim.at("spec"));
     }
 
-    static void claimSpec(Field spec) {
+    public static void claimSpec(Field spec) {
         if (spec.at("accessModes").empty()) {
             spec.at("accessModes").required("at least 1 access mode is required");
         }
@@ -48,8 +58,30 @@ final class VolumeClaims {
         spec.at("volumeMode").supported(VolumeParts.MODES);
         dataSource(spec.at("dataSource"));
         dataSource(spec.at("dataSourceRef"));
+        sameSource(spec);
         if (!spec.at("volumeAttributesClassName").empty()) {
             spec.at("volumeAttributesClassName").follows(NameRules::dns1123Subdomain);
+        }
+    }
+
+    private static void sameSource(Field spec) {
+        Field source = spec.at("dataSource");
+        Field reference = spec.at("dataSourceRef");
+        reference.at("namespace").unlessEmpty(NameRules::dns1123Label);
+        if (!source.set() || !reference.set()) {
+            return;
+        }
+        if (!reference.at("namespace").empty()) {
+            spec.errors()
+                    .invalid(
+                            spec.path(),
+                            Trees.object(),
+                            "may not be specified when dataSourceRef.namespace is specified");
+        } else if (Stream.of("apiGroup", "kind", "name")
+                .anyMatch(field ->
+                        !Meta.semanticallyEqual(
+                                source.at(field).value(), reference.at(field).value()))) {
+            spec.errors().invalid(spec.path(), Trees.object(), "must match dataSourceRef");
         }
     }
 
@@ -72,7 +104,7 @@ final class VolumeClaims {
         }
     }
 
-    static void claimUpdate(Field claim, JsonNode old) {
+    public static void claimUpdate(Field claim, JsonNode old) {
         claim(claim);
         Field spec = claim.at("spec");
         JsonNode before = old.path("spec");
@@ -81,7 +113,7 @@ final class VolumeClaims {
         if (then.path("volumeName").asString("").isEmpty()) {
             Meta.copyField(now, then, "volumeName");
         }
-        if (now.hasNonNull("storageClassName") && !then.hasNonNull("storageClassName")) {
+        if (mayGetClass(claim, old)) {
             Meta.copyField(then, now, "storageClassName");
         }
         boolean bound = claim.at("status").at("phase").text().equals("Bound");
@@ -98,6 +130,38 @@ final class VolumeClaims {
         }
         shrunk(spec.at("resources").at("requests").at("storage"), old);
         spec.at("volumeMode").called("volumeMode").unchanged(before.path("volumeMode"));
+        keepsAttributesClass(spec.at("volumeAttributesClassName"), old);
+    }
+
+    /**
+     * Whether the update gives the claim its first storageClassName. The older annotation also
+     * names a class, by which quotas count, so it can only move into that field.
+     */
+    private static boolean mayGetClass(Field claim, JsonNode old) {
+        Field name = claim.at("spec").at("storageClassName");
+        Field annotation = claim.at("metadata").at("annotations").at(VolumeParts.CLASS_ANNOTATION);
+        JsonNode before = Trees.at(old, "metadata", "annotations", VolumeParts.CLASS_ANNOTATION);
+        boolean gets =
+                name.set()
+                        && !Trees.present(old, "spec", "storageClassName")
+                        && (before.isMissingNode() || before.equals(name.value()));
+        boolean moved = gets && !annotation.set();
+        if (!moved && !annotation.text().equals(before.asString(""))) {
+            claim.errors().invalid(annotation.path(), annotation.text(), Field.IMMUTABLE);
+        }
+        return gets;
+    }
+
+    private static void keepsAttributesClass(Field name, JsonNode old) {
+        if (name.empty()
+                && Trees.present(old, "status", "currentVolumeAttributesClassName")
+                && !Meta.semanticallyEqual(
+                        name.value(), old.at("/spec/volumeAttributesClassName"))) {
+            name.forbidden(
+                    "update to "
+                            + (name.set() ? "empty string" : "nil")
+                            + " is forbidden when status.currentVolumeAttributesClassName is not nil");
+        }
     }
 
     private static void shrunk(Field storage, JsonNode old) {
@@ -117,16 +181,43 @@ final class VolumeClaims {
         }
     }
 
-    static void claimStatus(Field claim, JsonNode old) {
+    public static void claimStatus(Field claim, JsonNode old) {
         if (claim.at("spec").at("accessModes").empty()) {
             claim.at("spec").at("accessModes").required("");
         }
         for (Field amount : claim.at("status").at("capacity").entries().values()) {
             VolumeParts.basic(amount, amount.quantity());
         }
+        Field states = claim.at("status").at("allocatedResourceStatuses");
+        states.entries()
+                .forEach((name, state) -> {
+                    resource(name, states);
+                    if (!RESIZE_STATES.contains(state.text())) {
+                        states.errors().notSupported(states.path(), name, RESIZE_STATES);
+                    }
+                });
+        Field allocated = claim.at("status").at("allocatedResources");
+        allocated
+                .entries()
+                .forEach((name, amount) -> {
+                    if (resource(name, allocated)) {
+                        VolumeParts.basic(amount, amount.quantity());
+                    }
+                });
     }
 
-    static List<String> claimWarnings(JsonNode claim) {
+    /** Checks a key of a map of resources; false if it is invalid. */
+    private static boolean resource(String name, Field map) {
+        List<String> complaints = NameRules.qualifiedName(name);
+        map.errors().invalid(map.path(), name, complaints);
+        if (complaints.isEmpty() && NameRules.isNativeResource(name) && !name.equals("storage")) {
+            map.errors().notSupported(map.path(), name, List.of("storage"));
+            return false;
+        }
+        return complaints.isEmpty();
+    }
+
+    public static List<String> claimWarnings(JsonNode claim) {
         List<String> warnings = new ArrayList<>();
         VolumeParts.deprecatedClass(claim, warnings);
         FractionalBytes.warn(

@@ -1,5 +1,6 @@
-package io.jarnetes.apiserver.server.registry.rules;
+package io.jarnetes.apiserver.server.registry.volumes;
 
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.kubemodel.Quantity;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -10,6 +11,7 @@ import tools.jackson.databind.JsonNode;
 /** The fields that PersistentVolumes and their claims have in common. */
 final class VolumeParts {
 
+    static final String CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
     static final List<String> MODES = List.of("Block", "Filesystem");
 
     private static final String POD_MODE = "ReadWriteOncePod";
@@ -51,11 +53,11 @@ final class VolumeParts {
     }
 
     static void deprecatedClass(JsonNode object, List<String> warnings) {
-        String annotation = "volume.beta.kubernetes.io/storage-class";
-        if (object.path("metadata").path("annotations").has(annotation)) {
+
+        if (object.path("metadata").path("annotations").has(CLASS_ANNOTATION)) {
             warnings.add(
                     "metadata.annotations["
-                            + annotation
+                            + CLASS_ANNOTATION
                             + "]: deprecated since v1.8; use \"storageClassName\" attribute"
                             + " instead");
         }

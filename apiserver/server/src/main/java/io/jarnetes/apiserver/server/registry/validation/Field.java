@@ -1,12 +1,13 @@
-package io.jarnetes.apiserver.server.registry.rules;
+package io.jarnetes.apiserver.server.registry.validation;
 
+import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.registry.validation.InternalForm;
-import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Quantity;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -20,21 +21,32 @@ import tools.jackson.databind.JsonNode;
  */
 public record Field(JsonNode value, String path, FieldErrors errors) {
 
-    static final String NEGATIVE = "must be greater than or equal to 0";
-    static final String IMMUTABLE = "field is immutable";
+    public static final String NEGATIVE = "must be greater than or equal to 0";
+    public static final String IMMUTABLE = "field is immutable";
+    public static final String BY_POLICY = "disallowed by cluster policy";
+
+    /** A whole object. */
+    public static Field of(JsonNode object, FieldErrors errors) {
+        return new Field(object, "", errors);
+    }
+
+    /** The value of a map with this key. */
+    public Field key(String key) {
+        return new Field(value.path(key), path + "[" + key + "]", errors);
+    }
 
     /** A field inside this one. */
-    Field at(String name) {
+    public Field at(String name) {
         return new Field(value.path(name), path.isEmpty() ? name : path + "." + name, errors);
     }
 
     /** The same value, whose errors name another path. */
-    Field called(String otherPath) {
+    public Field called(String otherPath) {
         return new Field(value, otherPath, errors);
     }
 
     /** The items of a list, each with its path. */
-    List<Field> items() {
+    public List<Field> items() {
         List<Field> items = new ArrayList<>();
         for (int i = 0; value.isArray() && i < value.size(); i++) {
             items.add(new Field(value.path(i), path + "[" + i + "]", errors));
@@ -43,7 +55,7 @@ public record Field(JsonNode value, String path, FieldErrors errors) {
     }
 
     /** The values of a map in the order of its keys, each with its path. */
-    TreeMap<String, Field> entries() {
+    public TreeMap<String, Field> entries() {
         TreeMap<String, Field> entries = new TreeMap<>();
         value.properties()
                 .forEach(each ->
@@ -57,29 +69,29 @@ public record Field(JsonNode value, String path, FieldErrors errors) {
     }
 
     /** Whether the field is set, in the sense of a pointer in Go. */
-    boolean set() {
+    public boolean set() {
         return !value.isMissingNode() && !value.isNull();
     }
 
     /** Whether a text, list or map is missing or empty. */
-    boolean empty() {
+    public boolean empty() {
         return value.isString() ? value.asString().isEmpty() : value.isEmpty();
     }
 
-    String text() {
+    public String text() {
         return value.asString("");
     }
 
-    long number() {
+    public long number() {
         return value.asLong(0);
     }
 
-    boolean flag() {
+    public boolean flag() {
         return value.asBoolean(false);
     }
 
     /** The quantity in this field; null if there is none, or an invalid one. */
-    @Nullable Quantity quantity() {
+    public @Nullable Quantity quantity() {
         try {
             return set() ? Quantity.parse(value.asString("")) : null;
         } catch (NumberFormatException e) {
@@ -87,31 +99,36 @@ public record Field(JsonNode value, String path, FieldErrors errors) {
         }
     }
 
-    void required(String detail) {
+    public void required(String detail) {
         errors.required(path, detail);
     }
 
-    void forbidden(String detail) {
+    public void forbidden(String detail) {
         errors.forbidden(path, detail);
     }
 
-    void invalid(String detail) {
+    public void invalid(String detail) {
         errors.invalid(path, set() ? value : null, detail);
     }
 
-    void duplicate() {
+    /** Reports a struct or a list of them, in the form of the internal type with this name. */
+    public void invalidAs(String type, String detail) {
+        errors.invalid(path, InternalForm.shown(type, value), detail);
+    }
+
+    public void duplicate() {
         errors.duplicate(path, value);
     }
 
     /** Reports a value that isn't one of these; a missing one is fine. */
-    void supported(List<String> values) {
+    public void supported(List<String> values) {
         if (set() && !values.contains(text())) {
             errors.notSupported(path, text(), values);
         }
     }
 
     /** Reports a text that is missing or isn't one of these. */
-    void oneOf(List<String> values) {
+    public void oneOf(List<String> values) {
         if (empty()) {
             required("");
         } else {
@@ -120,7 +137,7 @@ public record Field(JsonNode value, String path, FieldErrors errors) {
     }
 
     /** Requires one of the values. An empty string counts as set, as in a pointer field of Go. */
-    void givenOneOf(List<String> values) {
+    public void givenOneOf(List<String> values) {
         if (set()) {
             supported(values);
         } else {
@@ -128,13 +145,13 @@ public record Field(JsonNode value, String path, FieldErrors errors) {
         }
     }
 
-    void needed() {
+    public void needed() {
         if (empty()) {
             required("");
         }
     }
 
-    void needed(Function<String, List<String>> rule) {
+    public void needed(Function<String, List<String>> rule) {
         if (empty()) {
             required("");
         } else {
@@ -143,31 +160,84 @@ public record Field(JsonNode value, String path, FieldErrors errors) {
     }
 
     /** Reports each error that a rule finds in this text. */
-    void follows(Function<String, List<String>> rule) {
+    public void follows(Function<String, List<String>> rule) {
         errors.invalid(path, text(), rule.apply(text()));
     }
 
-    void nonNegative() {
+    /** Like {@link #follows}, for a text that may be missing or empty. */
+    public void unlessEmpty(Function<String, List<String>> rule) {
+        if (!empty()) {
+            follows(rule);
+        }
+    }
+
+    /** Like {@link #follows}, for a text that may be missing, but not empty. */
+    public void ifSet(Function<String, List<String>> rule) {
+        if (set()) {
+            follows(rule);
+        }
+    }
+
+    /** Like {@link #supported}, but a missing value is unsupported, too. */
+    public void is(List<String> values) {
+        if (!values.contains(text())) {
+            errors.notSupported(path, text(), values);
+        }
+    }
+
+    /** Reports a text that is among those seen before, and adds it to them. */
+    public void unique(Set<String> seen) {
+        if (!seen.add(text())) {
+            errors.duplicate(path, text());
+        }
+    }
+
+    /** The length of a text in UTF-8. */
+    public int bytes() {
+        return text().getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    public void maxBytes(int max) {
+        if (bytes() > max) {
+            errors.add(FieldError.tooLong(path, max));
+        }
+    }
+
+    /** Reports a list or map that is too long; false if it is. */
+    public boolean maxItems(int max) {
+        if (value.size() > max) {
+            errors.add(FieldError.tooMany(path, value.size(), max));
+        }
+        return value.size() <= max;
+    }
+
+    public void between(long low, long high) {
+        if (number() < low || number() > high) {
+            errors.invalid(path, number(), NameRules.range(low, high));
+        }
+    }
+
+    public void nonNegative() {
         if (number() < 0) {
             errors.invalid(path, number(), NEGATIVE);
         }
     }
 
-    void port() {
+    public void port() {
         errors.invalid(path, number(), NameRules.portNumber(number()));
     }
 
     /**
      * Reports a struct that has changed, in the form of upstream's internal type with this name.
      */
-    void unchanged(JsonNode old, String type) {
+    public void unchanged(JsonNode old, String type) {
         if (!Meta.semanticallyEqual(value, old)) {
-            errors.invalid(path, InternalForm.of(type, value), IMMUTABLE);
+            invalidAs(type, IMMUTABLE);
         }
     }
 
     /** Reports a value that has changed. */
-    void unchanged(JsonNode old) {
+    public void unchanged(JsonNode old) {
         if (!Meta.semanticallyEqual(value, old)) {
             invalid(IMMUTABLE);
         }
