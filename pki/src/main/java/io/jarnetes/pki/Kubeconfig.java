@@ -1,5 +1,6 @@
 package io.jarnetes.pki;
 
+import io.jarnetes.text.SavedText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -67,7 +68,7 @@ final class Kubeconfig {
 
     private static String read(Path file) {
         try {
-            return Files.readString(file);
+            return SavedText.read(file);
         } catch (IOException e) {
             throw new PkiException(file + " can't be read", e);
         }

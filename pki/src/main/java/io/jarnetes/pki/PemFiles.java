@@ -1,5 +1,6 @@
 package io.jarnetes.pki;
 
+import io.jarnetes.text.SavedText;
 import io.jarnetes.text.pem.Pem;
 import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;
@@ -106,7 +107,7 @@ final class PemFiles {
     private static <T> T read(Path file, BiFunction<String, String, T> parser) {
         try {
             return parser.apply(
-                    new String(Files.readAllBytes(file), StandardCharsets.UTF_8), file.toString());
+                    SavedText.decodeLeniently(Files.readAllBytes(file)), file.toString());
         } catch (IOException e) {
             throw new PkiException(file + " can't be read: " + reason(e), e);
         } catch (TlsException e) {

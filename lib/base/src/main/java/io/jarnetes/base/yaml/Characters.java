@@ -1,8 +1,7 @@
 package io.jarnetes.base.yaml;
 
-import java.nio.ByteBuffer;
+import io.jarnetes.text.SavedText;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
 /** From bytes to characters: a byte-order mark tells UTF-16 from UTF-8 and is left out. */
@@ -11,33 +10,14 @@ final class Characters {
     private Characters() {}
 
     static String decode(byte[] text) throws YamlException {
-        if (startsWith(text, 0xFF, 0xFE)) {
-            return decode(text, 2, StandardCharsets.UTF_16LE);
-        }
-        if (startsWith(text, 0xFE, 0xFF)) {
-            return decode(text, 2, StandardCharsets.UTF_16BE);
-        }
-        int mark = startsWith(text, 0xEF, 0xBB, 0xBF) ? 3 : 0;
-        return decode(text, mark, StandardCharsets.UTF_8);
-    }
-
-    private static boolean startsWith(byte[] text, int... mark) {
-        for (int i = 0; i < mark.length; i++) {
-            if (i >= text.length || (text[i] & 0xFF) != mark[i]) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private static String decode(byte[] text, int from, Charset charset) throws YamlException {
         String decoded;
         try {
-            ByteBuffer rest = ByteBuffer.wrap(text, from, text.length - from);
-            decoded = charset.newDecoder().decode(rest).toString();
+            decoded = SavedText.decode(text);
         } catch (CharacterCodingException e) {
             throw YamlException.of(
-                    charset == StandardCharsets.UTF_8 ? utf8Problem(text) : "invalid UTF-16");
+                    SavedText.charset(text).equals(StandardCharsets.UTF_8)
+                            ? utf8Problem(text)
+                            : "invalid UTF-16");
         }
         if (!decoded.codePoints().allMatch(Characters::allowed)) {
             throw YamlException.of("control characters are not allowed");

@@ -1,5 +1,6 @@
 package io.jarnetes.text.pem;
 
+import io.jarnetes.text.SavedText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -250,7 +251,7 @@ public final class Pem {
      */
     public static String read(Path file) {
         try {
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            return SavedText.decodeLeniently(Files.readAllBytes(file));
         } catch (IOException e) {
             throw new TlsException("open " + file + ": " + reason(e), e);
         }
