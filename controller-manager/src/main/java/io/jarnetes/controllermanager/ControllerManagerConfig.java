@@ -1,9 +1,9 @@
 package io.jarnetes.controllermanager;
 
 import io.jarnetes.controllermanager.framework.Settings;
-import io.jarnetes.kubeclient.KubeConfig;
 import io.jarnetes.kubeclient.component.LeaderElector;
 import io.jarnetes.kubeclient.component.ServingConfig;
+import io.jarnetes.net.kubeconfig.KubeConfig;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -59,7 +59,7 @@ public final class KubeControllerManager implements Program {
                                 + unknown.iterator().next()
                                 + "\" is not in the list of known controllers");
             }
-            return run(options.config(), log, invocation);
+            return run(options.config(invocation.env(), log), log, invocation);
         } catch (IOException e) {
             log.error("command failed", "err", e.getMessage());
             return 1;
@@ -201,13 +201,13 @@ public final class KubeControllerManager implements Program {
             return flags.string(name, "", usage + " (PEM)");
         }
 
-        ControllerManagerConfig config() throws IOException {
+        ControllerManagerConfig config(Map<String, String> env, Log log) throws IOException {
             return new ControllerManagerConfig(
-                    common.kubeConfig(""),
+                    common.kubeConfig("", env, log),
                     common.leaderElection(Map.of()),
                     controllers.get(),
                     credentials.get(),
-                    common.serving(),
+                    common.serving(log),
                     new Settings(
                             ComponentFlags.readOptional(rootCa.get()),
                             ComponentFlags.existing(signingCertificate.get()),

@@ -8,7 +8,7 @@ import io.jarnetes.base.flags.Flags;
 import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.tls.Subjects;
-import io.jarnetes.kubeclient.KubeConfig;
+import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.text.flags.FlagException;
 import io.jarnetes.text.flags.FlagSyntax;
 import io.jarnetes.text.pem.Pem;
@@ -73,7 +73,7 @@ public final class NodeProgram implements Program {
         Log log = new KlogLog(invocation.err(), false, verbosity.get(), "node.go:1");
         List<SimulatedNodesConfig.SimulatedNode> nodes = new ArrayList<>();
         for (String file : kubeconfigs.get()) {
-            KubeConfig kubeconfig = KubeConfig.load(Path.of(file));
+            KubeConfig kubeconfig = KubeConfig.load(Path.of(file), log);
             String name = nodeName(kubeconfig, file);
             nodes.add(
                     new SimulatedNodesConfig.SimulatedNode(
@@ -83,7 +83,9 @@ public final class NodeProgram implements Program {
                 new SimulatedNodesConfig(
                         nodes,
                         SimulatedNodesConfig.KUBELET_VERSION,
-                        volumes.get().isEmpty() ? null : KubeConfig.load(Path.of(volumes.get())));
+                        volumes.get().isEmpty()
+                                ? null
+                                : KubeConfig.load(Path.of(volumes.get()), log));
         try (SimulatedNodes running = SimulatedNodes.start(config, invocation.time(), log)) {
             running.ready().thenRun(() -> log.info("Nodes are ready", "count", nodes.size()));
             CompletableFuture.anyOf(running.failed().exceptionally(e -> null), invocation.stop())

@@ -1,7 +1,7 @@
 package io.jarnetes.node;
 
-import io.jarnetes.kubeclient.KubeConfig;
 import io.jarnetes.kubeclient.component.ComponentFlags;
+import io.jarnetes.net.kubeconfig.KubeConfig;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

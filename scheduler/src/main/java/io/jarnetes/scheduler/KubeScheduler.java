@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -55,14 +56,18 @@ public final class KubeScheduler implements Program {
             if (!written.get().isEmpty()) {
                 throw new IOException("--write-config-to is not supported yet");
             }
-            return run(config(common, file.get(), longest.get()), log, invocation);
+            return run(
+                    config(common, file.get(), longest.get(), invocation.env(), log),
+                    log,
+                    invocation);
         } catch (IOException e) {
             log.error("command failed", "err", e.getMessage());
             return 1;
         }
     }
 
-    private static SchedulerConfig config(ComponentFlags common, String file, Duration longest)
+    private static SchedulerConfig config(
+            ComponentFlags common, String file, Duration longest, Map<String, String> env, Log log)
             throws IOException {
         ConfigFile config = ConfigFile.EMPTY;
         if (!file.isEmpty()) {
@@ -72,9 +77,9 @@ public final class KubeScheduler implements Program {
             config = ConfigFile.parse(Yaml.text(Files.readAllBytes(Path.of(file))), file);
         }
         return new SchedulerConfig(
-                common.kubeConfig(config.kubeconfig()),
+                common.kubeConfig(config.kubeconfig(), env, log),
                 common.leaderElection(config.leaderElection()),
-                common.serving(),
+                common.serving(log),
                 config.profiles(),
                 config.firstBackoff(),
                 config.lastBackoff(),

@@ -1,8 +1,8 @@
 package io.jarnetes.scheduler;
 
-import io.jarnetes.kubeclient.KubeConfig;
 import io.jarnetes.kubeclient.component.LeaderElector;
 import io.jarnetes.kubeclient.component.ServingConfig;
+import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.scheduler.framework.Profile;
 import io.jarnetes.scheduler.plugins.DefaultPlugins;
 import java.time.Duration;

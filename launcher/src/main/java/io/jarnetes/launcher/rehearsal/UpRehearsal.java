@@ -1,7 +1,6 @@
 package io.jarnetes.launcher.rehearsal;
 
 import io.jarnetes.kubeclient.ApiClient;
-import io.jarnetes.kubeclient.KubeConfig;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
@@ -12,6 +11,7 @@ import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.snapshots.Snapshots;
 import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.pki.PkiDirectory;
 import java.io.IOException;
 import java.io.OutputStream;

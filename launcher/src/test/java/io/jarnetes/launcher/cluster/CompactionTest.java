@@ -3,9 +3,9 @@ package io.jarnetes.launcher.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.kubeclient.ApiClient;
-import io.jarnetes.kubeclient.KubeConfig;
 import io.jarnetes.launcher.Jar;
 import io.jarnetes.launcher.Tools;
+import io.jarnetes.net.kubeconfig.KubeConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -9,13 +9,14 @@ import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.access.SubjectAccessReview;
-import io.jarnetes.text.pem.TlsException;
-import io.netty.handler.ssl.SslContext;
+import io.jarnetes.net.kubeconfig.Credentials;
+import io.jarnetes.net.kubeconfig.KubeConfig;
+import io.jarnetes.net.kubeconfig.Login;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -62,20 +63,16 @@ public final class ApiClient implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     private final Transport http;
-    private final @Nullable Supplier<String> token;
+    private final Login login;
     private final String userAgent;
     private final Duration timeout;
     private final boolean owner;
     private final Semaphore turns = new Semaphore(MAX_IN_FLIGHT, true);
 
     private ApiClient(
-            Transport http,
-            @Nullable Supplier<String> token,
-            String userAgent,
-            Duration timeout,
-            boolean owner) {
+            Transport http, Login login, String userAgent, Duration timeout, boolean owner) {
         this.http = http;
-        this.token = token;
+        this.login = login;
         this.userAgent = userAgent;
         this.timeout = timeout;
         this.owner = owner;
@@ -92,17 +89,10 @@ public final class ApiClient implements AutoCloseable {
     /** Makes a client that shares its network thread with others. */
     public static ApiClient connect(KubeConfig config, String userAgent, ClientLoop loop)
             throws IOException {
-        Supplier<@Nullable SslContext> tls;
-        Supplier<String> token;
-        try {
-            tls = ClientCredentials.tls(config);
-            token = ClientCredentials.token(config);
-        } catch (TlsException e) {
-            throw new IOException("the credentials can't be used: " + e.getMessage(), e);
-        }
+        Credentials credentials = config.credentials();
         return new ApiClient(
-                new Transport(config.server(), CONNECT_TIMEOUT, tls, loop),
-                token,
+                new Transport(config, CONNECT_TIMEOUT, ClientTls.of(config, credentials), loop),
+                credentials,
                 userAgent,
                 REQUEST_TIMEOUT,
                 true);
@@ -114,22 +104,22 @@ public final class ApiClient implements AutoCloseable {
      * does nothing.
      */
     public ApiClient withToken(Supplier<String> bearer, String agent) {
-        return new ApiClient(http, bearer, agent, timeout, false);
+        return new ApiClient(http, Login.bearer(bearer), agent, timeout, false);
     }
 
     /** The same client with another time limit for requests other than watches. */
     public ApiClient withTimeout(Duration limit) {
-        return new ApiClient(http, token, userAgent, limit, false);
+        return new ApiClient(http, login, userAgent, limit, false);
     }
 
     /** The same client, whose requests don't wait behind this one's. */
     public ApiClient withOwnLimit() {
-        return new ApiClient(http, token, userAgent, timeout, false);
+        return new ApiClient(http, login, userAgent, timeout, false);
     }
 
     /** The same user with another name in managed fields. */
     public ApiClient withUserAgent(String agent) {
-        return new ApiClient(http, token, agent, timeout, false);
+        return new ApiClient(http, login, agent, timeout, false);
     }
 
     /**
@@ -257,9 +247,10 @@ public final class ApiClient implements AutoCloseable {
     public InputStream stream(String path, String accept, Duration limit) {
         HttpStream response =
                 ApiResponses.await(
-                        http.stream(ClientRequest.get(path, headers(accept, null))),
+                        http.stream(request("GET", path, accept, JSON_TYPE, null)),
                         "GET " + path,
                         limit);
+        login.answered(response.code());
         if (response.successful()) {
             return response.body();
         }
@@ -268,19 +259,6 @@ public final class ApiClient implements AutoCloseable {
         } catch (IOException e) {
             throw ApiException.unreachable("GET " + path, e);
         }
-    }
-
-    private Map<String, String> headers(String accept, @Nullable String contentType) {
-        Map<String, String> headers = new HashMap<>();
-        headers.put("accept", accept);
-        headers.put("user-agent", userAgent);
-        if (contentType != null) {
-            headers.put("content-type", contentType);
-        }
-        if (token != null) {
-            headers.put("authorization", "Bearer " + token.get());
-        }
-        return headers;
     }
 
     private ObjectNode send(
@@ -314,6 +292,7 @@ public final class ApiClient implements AutoCloseable {
                         throw ApiException.unreachable(
                                 what, cause == null ? ApiResponses.timedOut(timeout) : cause);
                     }
+                    login.answered(response.code());
                     return KubeObject.of(ApiResponses.parse(what, ApiResponses.body(response)));
                 });
     }
@@ -328,13 +307,24 @@ public final class ApiClient implements AutoCloseable {
         } finally {
             turns.release();
         }
+        login.answered(response.code());
         return ApiResponses.body(response);
     }
 
     private ClientRequest request(
             String method, String path, String accept, String contentType, byte @Nullable [] body) {
-        return new ClientRequest(
-                method, path, headers(accept, body == null ? null : contentType), body);
+        List<Map.Entry<String, String>> headers;
+        try {
+            headers = login.headers();
+        } catch (IOException e) {
+            throw ApiException.unreachable(method + " " + path, e);
+        }
+        headers.add(Map.entry("accept", accept));
+        headers.add(Map.entry("user-agent", userAgent));
+        if (body != null) {
+            headers.add(Map.entry("content-type", contentType));
+        }
+        return new ClientRequest(method, path, headers, body);
     }
 
     private void awaitTurn() {

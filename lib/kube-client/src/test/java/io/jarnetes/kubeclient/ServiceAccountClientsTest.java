@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubemodel.Json;
+import io.jarnetes.net.kubeconfig.KubeConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

@@ -10,6 +10,7 @@ import io.jarnetes.kubeclient.http.ClientRequest;
 import io.jarnetes.kubeclient.http.ClientResponse;
 import io.jarnetes.kubeclient.http.HttpStream;
 import io.jarnetes.kubeclient.http.Transport;
+import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -32,7 +33,7 @@ class TransportTest {
     private static final Duration CONNECT = Duration.ofSeconds(10);
 
     private static ClientRequest get(String path) {
-        return ClientRequest.get(path, Map.of("x-test", "yes"));
+        return new ClientRequest("GET", path, List.of(Map.entry("x-test", "yes")), null);
     }
 
     private static <T> T await(CompletableFuture<T> future) throws Exception {
@@ -53,7 +54,10 @@ class TransportTest {
                 responses.add(
                         transport.send(
                                 new ClientRequest(
-                                        "POST", "/echo", Map.of("x-test", "" + i), body)));
+                                        "POST",
+                                        "/echo",
+                                        List.of(Map.entry("x-test", "" + i)),
+                                        body)));
             }
             for (int i = 0; i < 50; i++) {
                 ClientResponse response = await(responses.get(i));
@@ -158,8 +162,8 @@ class TransportTest {
         ClientLoop loop = new ClientLoop();
         try (Http2Server server = new Http2Server(100)) {
             SslContext tls = server.clientTls();
-            try (Transport staying = new Transport(server.url(), CONNECT, () -> tls, loop)) {
-                Transport leaving = new Transport(server.url(), CONNECT, () -> tls, loop);
+            try (Transport staying = new Transport(config(server), CONNECT, () -> tls, loop)) {
+                Transport leaving = new Transport(config(server), CONNECT, () -> tls, loop);
                 HttpStream open = await(leaving.stream(get("/open")));
                 // A second close must not take the loop from the other client.
                 leaving.close();
@@ -221,7 +225,9 @@ class TransportTest {
     void aTokenWithALineBreakFailsItsRequest() throws Exception {
         try (Http2Server server = new Http2Server(100);
                 Transport transport = new Transport(server.url(), server.clientTls(), CONNECT)) {
-            ClientRequest request = ClientRequest.get("/echo", Map.of("Authorization", "a\nb"));
+            ClientRequest request =
+                    new ClientRequest(
+                            "GET", "/echo", List.of(Map.entry("Authorization", "a\nb")), null);
             assertThatThrownBy(() -> await(transport.send(request)))
                     .hasMessageEndingWith("invalid header field value for \"Authorization\"");
         }
@@ -243,8 +249,8 @@ class TransportTest {
         try (Http2Server server = new Http2Server(10)) {
             AtomicReference<SslContext> credentials = new AtomicReference<>(server.clientTls());
             try (Transport transport =
-                    new Transport(server.url(), CONNECT, credentials::get, new ClientLoop())) {
-                ClientRequest request = ClientRequest.get("/echo", Map.of());
+                    new Transport(config(server), CONNECT, credentials::get, new ClientLoop())) {
+                ClientRequest request = new ClientRequest("GET", "/echo", List.of(), null);
                 transport.send(request).get(10, TimeUnit.SECONDS);
                 transport.send(request).get(10, TimeUnit.SECONDS);
                 assertThat(server.connections()).isEqualTo(1);
@@ -253,5 +259,9 @@ class TransportTest {
                 assertThat(server.connections()).isEqualTo(2);
             }
         }
+    }
+
+    private static KubeConfig config(Http2Server server) {
+        return new KubeConfig(server.url(), null, null, null, null, false);
     }
 }

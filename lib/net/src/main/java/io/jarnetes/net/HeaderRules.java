@@ -1,7 +1,10 @@
 package io.jarnetes.net;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.jarnetes.text.GoQuote;
 import java.io.IOException;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
@@ -28,8 +31,7 @@ public final class HeaderRules {
                         "net/http: invalid header field name " + GoQuote.of(header.getKey()));
             }
             if (!isValue(header.getValue())) {
-                throw new IOException(
-                        "net/http: invalid header field value for " + GoQuote.of(header.getKey()));
+                throw invalidValue(header.getKey());
             }
         }
         if (!isToken(method)) {
@@ -41,6 +43,21 @@ public final class HeaderRules {
         if (!isValue(target) || target.contains("\t")) {
             throw new IOException("net/http: can't write control character in Request.URL");
         }
+    }
+
+    static IOException invalidValue(String name) {
+        return new IOException("net/http: invalid header field value for " + GoQuote.of(name));
+    }
+
+    /** Whether the name of a header begins with this, in any case. */
+    public static boolean hasPrefix(String name, String prefix) {
+        return name.regionMatches(true, 0, prefix, 0, prefix.length());
+    }
+
+    /** The credentials of the scheme Basic (RFC 7617). */
+    public static String basic(String user, String password) {
+        return "Basic "
+                + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8));
     }
 
     /** Whether the text can be a method or the name of a header. */

@@ -14,8 +14,10 @@ import io.jarnetes.apiserver.server.webhook.KubeconfigServer;
 import io.jarnetes.base.MonotonicClock;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.tls.Followed;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,7 +54,7 @@ record AccessFiles(
         @Nullable ClientCertificates clientCa,
         @Nullable ClientCertificates frontProxyCa,
         @Nullable TokenFile tokens,
-        Tls.@Nullable Identity proxy,
+        @Nullable Supplier<Tls.Identity> proxy,
         AdmissionFile admission,
         @Nullable Supplier<AuthenticationFile> issuers,
         @Nullable WebhookTokens webhook,
@@ -67,7 +69,7 @@ record AccessFiles(
      * @throws IOException when a file can't be read
      * @throws IllegalArgumentException when keys don't belong together
      */
-    static AccessFiles read(ApiServerConfig config) throws IOException {
+    static AccessFiles read(ApiServerConfig config, Log log) throws IOException {
         List<PublicKey> verifying = new ArrayList<>();
         config.tokens().verifyingKeys().forEach(file -> verifying.addAll(Pem.publicKeys(file)));
         ServiceAccountKeys keys = new ServiceAccountKeys(verifying);
@@ -81,9 +83,9 @@ record AccessFiles(
                 proxy(config.authentication()),
                 AdmissionFile.read(config.admission().configuration()),
                 issuers(config),
-                webhook(config),
+                webhook(config, log),
                 authorizers(config.authorization()),
-                policies(config.authorization()));
+                policies(config.authorization(), log));
     }
 
     private static Supplier<AuthorizerFile> authorizers(ApiServerConfig.Authorization settings)
@@ -92,29 +94,17 @@ record AccessFiles(
         if (file == null) {
             return settings::authorizers;
         }
-        List<List<String>> first = new ArrayList<>();
         return new FollowedConfig<>(
                 file,
                 "authorization configuration",
-                text -> {
-                    AuthorizerFile parsed = AuthorizerFile.parse(text);
-                    List<String> types = parsed.lastingTypes();
-                    if (first.isEmpty()) {
-                        first.add(types);
-                    } else if (!first.getFirst().equals(types)) {
-                        throw new IllegalArgumentException(
-                                "only webhooks can be changed while the server is running; the"
-                                        + " other authorizers must stay "
-                                        + String.join(", ", first.getFirst()));
-                    }
-                    return parsed;
-                });
+                AuthorizerFile::parse,
+                AuthorizerFile::checkSuccessor);
     }
 
-    private static @Nullable AbacPolicies policies(ApiServerConfig.Authorization settings)
+    private static @Nullable AbacPolicies policies(ApiServerConfig.Authorization settings, Log log)
             throws IOException {
         Path file = settings.policies();
-        return file == null ? null : AbacPolicies.read(file);
+        return file == null ? null : AbacPolicies.read(file, log);
     }
 
     /** Follows the files that may change while the server runs. */
@@ -184,7 +174,8 @@ record AccessFiles(
                 new FollowedConfig<>(
                         file,
                         "authentication configuration",
-                        text -> AuthenticationFile.parse(text, ours));
+                        text -> AuthenticationFile.parse(text, ours),
+                        AuthenticationFile::checkSuccessor);
         if (followed.get().anonymous() != null && settings.anonymousGiven()) {
             throw new IllegalArgumentException(
                     "anonymous: Forbidden: --anonymous-auth flag cannot be set when anonymous field"
@@ -193,13 +184,16 @@ record AccessFiles(
         return followed;
     }
 
-    private static @Nullable WebhookTokens webhook(ApiServerConfig config) throws IOException {
+    private static @Nullable WebhookTokens webhook(ApiServerConfig config, Log log)
+            throws IOException {
         ApiServerConfig.TokenWebhook webhook = config.authentication().webhook();
         return webhook == null
                 ? null
                 : new WebhookTokens(
                         new KubeconfigServer(
-                                webhook.kubeconfig(), WEBHOOK_TIMEOUT, WEBHOOK_BACKOFF),
+                                KubeConfig.load(webhook.kubeconfig(), log),
+                                WEBHOOK_TIMEOUT,
+                                WEBHOOK_BACKOFF),
                         webhook.version(),
                         config.tokens().audiences(),
                         webhook.ttl());
@@ -209,10 +203,14 @@ record AccessFiles(
         return file == null ? null : ClientCertificates.file(file, new MonotonicClock());
     }
 
-    private static Tls.@Nullable Identity proxy(ApiServerConfig.AuthenticationFiles files) {
+    private static @Nullable Supplier<Tls.Identity> proxy(
+            ApiServerConfig.AuthenticationFiles files) {
         Path certificate = files.proxyCertificate();
         Path key = files.proxyKey();
-        return certificate == null || key == null ? null : Tls.Identity.read(certificate, key);
+        return certificate == null || key == null
+                ? null
+                : new Followed<>(
+                        List.of(certificate, key), () -> Tls.Identity.read(certificate, key));
     }
 
     /** The signing key, and the given public key that belongs to it. */

@@ -89,16 +89,23 @@ interface AccessModule {
             ApiServerConfig config, AccessFiles files, BearerAuthenticator tokens) {
         List<Authenticator> parts = new ArrayList<>();
         ClientCertificates frontProxyCa = files.frontProxyCa();
-        if (frontProxyCa != null) {
-            parts.add(
-                    new FrontProxyAuthenticator(
-                            frontProxyCa, config.authentication().frontProxy()));
+        FrontProxyAuthenticator proxies =
+                frontProxyCa == null
+                        ? null
+                        : new FrontProxyAuthenticator(
+                                frontProxyCa, config.authentication().frontProxy());
+        if (proxies != null) {
+            parts.add(proxies);
         }
         ClientCertificates clientCa = files.clientCa();
         if (clientCa != null) {
             parts.add(new X509Authenticator(clientCa));
         }
         parts.add(tokens);
+        parts.add(tokens::authenticateWebSocket);
+        if (proxies != null) {
+            parts.add(proxies::refuseStrangers);
+        }
         return new UnionAuthenticator(parts, anonymous(config, files));
     }
 

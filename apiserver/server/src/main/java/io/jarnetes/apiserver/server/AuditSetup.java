@@ -21,6 +21,7 @@ import io.jarnetes.apiserver.server.http.Auditor;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.webhook.KubeconfigServer;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.net.kubeconfig.KubeConfig;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ final class AuditSetup {
             idle(config.webhook() == null, "webhook", log);
             return null;
         }
-        AuditPolicy policy = AuditPolicyFile.read(policyFile);
+        AuditPolicy policy = AuditPolicyFile.read(policyFile, log);
         List<AuditSink> sinks = new ArrayList<>();
         if (!config.log().isEmpty()) {
             sinks.add(
@@ -80,7 +81,10 @@ final class AuditSetup {
         Path webhook = config.webhook();
         if (webhook != null) {
             KubeconfigServer server =
-                    new KubeconfigServer(webhook, WEBHOOK_TIMEOUT, config.webhookBackoff());
+                    new KubeconfigServer(
+                            KubeConfig.load(webhook, log),
+                            WEBHOOK_TIMEOUT,
+                            config.webhookBackoff());
             sinks.add(delivered(config.toWebhook(), new WebhookSink(server, log), log));
         }
         if (sinks.isEmpty()) {

@@ -32,8 +32,8 @@ interface FilesModule {
 
     @Provides
     @Singleton
-    static AccessFiles accessFiles(ApiServerConfig config, Closer closer) {
-        return closer.add(read(() -> AccessFiles.read(config)), AccessFiles::close);
+    static AccessFiles accessFiles(ApiServerConfig config, Closer closer, Log log) {
+        return closer.add(read(() -> AccessFiles.read(config, log)), AccessFiles::close);
     }
 
     /** The keys that verify service accounts' tokens. */

@@ -81,6 +81,9 @@ public final class KubeApiserver implements Program {
                     "AnonymousAuth is not allowed with the AlwaysAllow authorizer. Resetting"
                             + " AnonymousAuth to false. You should use a different authorizer");
         }
+        if (!flags.withoutEffect().isEmpty()) {
+            log.info("These flags have no effect", "flags", flags.withoutEffect());
+        }
         log.info("Version: " + ServerVersion.GIT_VERSION);
         try (ApiServer server =
                 ApiServer.start(

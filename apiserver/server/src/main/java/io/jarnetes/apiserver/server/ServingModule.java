@@ -4,6 +4,7 @@ import dagger.Binds;
 import dagger.Module;
 import dagger.Provides;
 import io.jarnetes.apiserver.server.aggregation.Aggregation;
+import io.jarnetes.apiserver.server.aggregation.FrontProxy;
 import io.jarnetes.apiserver.server.authorization.Attributes;
 import io.jarnetes.apiserver.server.bootstrap.Bootstrap;
 import io.jarnetes.apiserver.server.bootstrap.Hooks;
@@ -28,7 +29,6 @@ import io.jarnetes.base.GoPlatform;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.base.metrics.ProcessMetrics;
-import io.jarnetes.base.tls.Tls;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.InstantSource;
@@ -38,7 +38,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /** The listening socket, the handlers of requests, and the first objects of a new cluster. */
 @Module
@@ -106,10 +105,12 @@ interface ServingModule {
                 requests.corsOrigins());
     }
 
-    /** The certificate for calls to aggregated servers; null for none. */
     @Provides
-    static Tls.@Nullable Identity proxy(AccessFiles files) {
-        return files.proxy();
+    static FrontProxy proxy(ApiServerConfig config, AccessFiles files) {
+        return new FrontProxy(
+                files.proxy(),
+                config.authentication().frontProxy(),
+                config.authentication().redirects());
     }
 
     /** Serves resources, and forwards requests for those of aggregated servers. */

@@ -17,6 +17,9 @@ public final class Subjects {
     private static final byte[] COMMON_NAME = {0x55, 4, 3};
     private static final byte[] ORGANIZATION = {0x55, 4, 10};
 
+    /** 1.3.6.1.4.1.57683.2, Kubernetes' attribute for the UID of a user. */
+    private static final byte[] UID = {0x2b, 6, 1, 4, 1, (byte) 0x83, (byte) 0xc2, 0x53, 2};
+
     private static final int UTF8 = 0x0c;
     private static final int BMP = 0x1e;
 
@@ -45,6 +48,11 @@ public final class Subjects {
     /** All organizations of a distinguished name in DER. */
     public static List<String> organizations(byte[] subject) {
         return values(subject, ORGANIZATION);
+    }
+
+    /** All UIDs of Kubernetes users in the subject. */
+    public static List<String> uids(X509Certificate certificate) {
+        return values(certificate.getSubjectX500Principal().getEncoded(), UID);
     }
 
     private static List<String> values(byte[] subject, byte[] type) {

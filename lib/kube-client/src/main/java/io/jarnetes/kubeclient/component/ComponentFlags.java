@@ -1,32 +1,30 @@
 package io.jarnetes.kubeclient.component;
 
-import io.jarnetes.base.GoPlatform;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.FlagUsage;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.base.log.KlogLog;
+import io.jarnetes.base.log.Log;
 import io.jarnetes.base.tls.ProtocolFlags;
-import io.jarnetes.kubeclient.KubeConfig;
-import io.jarnetes.text.GoDuration;
+import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.text.flags.FlagException;
 import io.jarnetes.text.flags.FlagSyntax;
 import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,29 +62,8 @@ public final class ComponentFlags {
     private final Flag<String> key =
             string("tls-private-key-file", "", "Private key for --tls-cert-file");
     private final ProtocolFlags protocol = new ProtocolFlags(flags);
-    private final Flag<Boolean> elect = flags.bool("leader-elect", true, "Start a leader election");
-    private final Flag<Duration> leaseDuration =
-            lease(
-                    "lease-duration",
-                    15,
-                    "How long others wait for the leader to renew the Lease before they take it"
-                            + " over");
-    private final Flag<Duration> renewDeadline =
-            lease(
-                    "renew-deadline",
-                    10,
-                    "How long the leader tries to renew the Lease before it gives up");
-    private final Flag<Duration> retryPeriod =
-            lease("retry-period", 2, "Pause between attempts to acquire or renew the Lease");
-    private final Flag<String> lockName;
-    private final Flag<String> lockNamespace =
-            string("leader-elect-resource-namespace", "kube-system", "Namespace of the Lease");
-    private final Flag<String> identity =
-            string(
-                    "leader-elect-identity",
-                    "",
-                    "Name of this instance in the Lease; with the same name, a restart renews"
-                            + " its own Lease at once (only in Jarnetes)");
+    private final DelegationFlags delegation = new DelegationFlags(flags);
+    private final ElectionFlags election;
     private final Flag<String> format =
             string("logging-format", "text", "Sets the log format: json or text");
     private final Flag<Integer> verbosity =
@@ -101,22 +78,14 @@ public final class ComponentFlags {
     public ComponentFlags(String program, int port) {
         this.program = program;
         this.securePort = flags.integer("secure-port", port, "The port to serve HTTPS on");
-        this.lockName = string("leader-elect-resource-name", program, "Name of the Lease");
+        this.election = new ElectionFlags(flags, program);
         flags.shorthand('v', verbosity);
         flags.shorthand('h', help);
         group("Connection", List.of(kubeconfig, master));
-        group(
-                "Leader election",
-                List.of(
-                        elect,
-                        leaseDuration,
-                        renewDeadline,
-                        retryPeriod,
-                        lockName,
-                        lockNamespace,
-                        identity));
+        group("Leader election", election.all());
         group("Serving", List.of(bindAddress, securePort, certificate, key));
         group("Serving", protocol.all());
+        group("Serving", delegation.all());
         group("Logging", List.of(format, verbosity));
         withoutEffect();
     }
@@ -125,14 +94,8 @@ public final class ComponentFlags {
         return flags.string(name, initial, usage);
     }
 
-    private Flag<Duration> lease(String name, int seconds, String usage) {
-        return flags.duration("leader-elect-" + name, Duration.ofSeconds(seconds), usage);
-    }
-
     private void withoutEffect() {
         ignoreStrings(
-                "authentication-kubeconfig",
-                "authorization-kubeconfig",
                 "client-ca-file",
                 "requestheader-client-ca-file",
                 "cert-dir",
@@ -143,14 +106,9 @@ public final class ComponentFlags {
                 "requestheader-group-headers",
                 "requestheader-uid-headers",
                 "requestheader-username-headers",
-                "authentication-token-webhook-cache-ttl",
-                "authorization-always-allow-paths",
-                "authorization-webhook-cache-authorized-ttl",
-                "authorization-webhook-cache-unauthorized-ttl",
                 "kube-api-content-type",
                 "kube-api-qps",
                 "kube-api-burst",
-                "leader-elect-resource-lock",
                 "http2-max-streams-per-connection",
                 "feature-gates",
                 "emulated-version",
@@ -271,24 +229,40 @@ public final class ComponentFlags {
         return text.append(line).append('\n').toString();
     }
 
+    /** Opens the log, and notes in it which of the given flags have no effect. */
     public KlogLog log(Invocation invocation) {
         boolean json = format.get().equals("json");
-        return new KlogLog(
-                json ? invocation.out() : invocation.err(),
-                json,
-                verbosity.get(),
-                program + ".java:1");
+        KlogLog log =
+                new KlogLog(
+                        json ? invocation.out() : invocation.err(),
+                        json,
+                        verbosity.get(),
+                        program + ".java:1");
+        List<String> idle =
+                ignored.stream()
+                        .filter(name -> Objects.requireNonNull(flags.find(name)).changed())
+                        .toList();
+        if (!idle.isEmpty()) {
+            log.info("These flags have no effect", "flags", idle);
+        }
+        return log;
     }
 
     /**
      * @param fromFile a kubeconfig named by a configuration file; the flag takes precedence
+     * @param env tells a program in a Pod where the API server is
      * @throws IOException if there is none or it can't be used
      */
-    public KubeConfig kubeConfig(String fromFile) throws IOException {
+    public KubeConfig kubeConfig(String fromFile, Map<String, String> env, Log log)
+            throws IOException {
         String file = kubeconfig.get().isEmpty() ? fromFile : kubeconfig.get();
         if (file.isEmpty()) {
             if (!master.get().isEmpty()) {
                 return new KubeConfig(master.get(), null, null, null, null, false);
+            }
+            Optional<KubeConfig> inPod = KubeConfig.inCluster(env, KubeConfig.SERVICE_ACCOUNT);
+            if (inPod.isPresent()) {
+                return inPod.get();
             }
             throw new IOException(
                     "invalid configuration: neither --kubeconfig nor --master is given: say where"
@@ -297,12 +271,12 @@ public final class ComponentFlags {
         if (!Files.exists(Path.of(file))) {
             throw new IOException("stat " + file + ": no such file or directory");
         }
-        KubeConfig config = KubeConfig.load(Path.of(file));
+        KubeConfig config = KubeConfig.load(Path.of(file), log);
         return master.get().isEmpty() ? config : config.withServer(master.get());
     }
 
     /** The serving configuration; null with {@code --secure-port=0}. */
-    public @Nullable ServingConfig serving() throws IOException {
+    public @Nullable ServingConfig serving(Log log) throws IOException {
         if (securePort.get() == 0) {
             return null;
         }
@@ -323,7 +297,8 @@ public final class ComponentFlags {
                 securePort.get(),
                 existing(certificate.get()),
                 existing(key.get()),
-                protocol.protocol());
+                protocol.protocol(),
+                delegation.delegation(log));
     }
 
     /**
@@ -354,32 +329,8 @@ public final class ComponentFlags {
      * @param overrides the values of a configuration file: leaderElect, resourceName and so on;
      *     flags take precedence
      */
-    public LeaderElector.@Nullable Settings leaderElection(Map<String, String> overrides) {
-        boolean on =
-                elect.changed()
-                        ? elect.get()
-                        : !overrides.getOrDefault("leaderElect", "true").equals("false");
-        if (!on) {
-            return null;
-        }
-        return new LeaderElector.Settings(
-                pick(lockNamespace, overrides.get("resourceNamespace")),
-                pick(lockName, overrides.get("resourceName")),
-                identity.get().isEmpty()
-                        ? GoPlatform.hostName() + "_" + UUID.randomUUID()
-                        : identity.get(),
-                pickDuration(leaseDuration, overrides.get("leaseDuration")),
-                pickDuration(renewDeadline, overrides.get("renewDeadline")),
-                pickDuration(retryPeriod, overrides.get("retryPeriod")));
-    }
-
-    private static Duration pickDuration(Flag<Duration> flag, @Nullable String other) {
-        String text = flag.changed() || other == null ? "" : other;
-        Duration given = text.isEmpty() ? Duration.ZERO : GoDuration.parse(text);
-        return given.isZero() ? flag.get() : given;
-    }
-
-    private static String pick(Flag<String> flag, @Nullable String other) {
-        return flag.changed() || other == null || other.isEmpty() ? flag.get() : other;
+    public LeaderElector.@Nullable Settings leaderElection(Map<String, String> overrides)
+            throws IOException {
+        return election.settings(overrides);
     }
 }

@@ -18,4 +18,5 @@ public record ServingConfig(
         int port,
         @Nullable Path certificate,
         @Nullable Path key,
-        Tls.Protocol protocol) {}
+        Tls.Protocol protocol,
+        Delegation delegation) {}

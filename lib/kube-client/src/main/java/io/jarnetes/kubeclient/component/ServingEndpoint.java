@@ -24,19 +24,21 @@ import java.util.function.BooleanSupplier;
  */
 public final class ServingEndpoint implements AutoCloseable {
 
-    private static final Set<String> ALWAYS_ALLOWED = Set.of("/healthz", "/livez", "/readyz");
+    private static final Set<String> HEALTH = Set.of("/healthz", "/livez", "/readyz");
 
     private final WebServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final UrgentExecutor urgent = new UrgentExecutor("health-endpoint", threads);
     private final Metrics metrics = new Metrics();
+    private final Delegation delegation;
     private final DelegatedAuth auth;
     private final BooleanSupplier healthy;
 
     private ServingEndpoint(
             ServingConfig config, ApiClient client, BooleanSupplier healthy, Log log)
             throws IOException {
-        this.auth = new DelegatedAuth(client);
+        this.delegation = config.delegation();
+        this.auth = new DelegatedAuth(delegation, client);
         this.healthy = healthy;
         ProcessMetrics.register(metrics);
         InetSocketAddress address = new InetSocketAddress(config.address(), config.port());
@@ -44,8 +46,10 @@ public final class ServingEndpoint implements AutoCloseable {
             this.server =
                     new WebServer(address, ServingTls.of(config)::get, urgent, this::handle, log);
         } catch (TlsException e) {
+            auth.close();
             throw new IOException("the serving certificate can't be used: " + e.getMessage(), e);
         } catch (IOException e) {
+            auth.close();
             String where = Urls.hostPort(config.address(), config.port());
             throw new IOException(
                     "failed to create listener: failed to listen on "
@@ -73,13 +77,11 @@ public final class ServingEndpoint implements AutoCloseable {
 
     private void handle(WebRequest request, ResponseWriter response) {
         String path = request.path();
-        if (ALWAYS_ALLOWED.contains(path)) {
-            health(response);
-            return;
-        }
-        DelegatedAuth.Verdict verdict = auth.check(request.header("Authorization"), path);
-        if (verdict.code() != 200) {
+        DelegatedAuth.Verdict verdict = delegation.isOpen(path) ? null : auth.check(request);
+        if (verdict != null && verdict.code() != 200) {
             response.sendText(verdict.code(), "application/json", verdict.body());
+        } else if (HEALTH.contains(path)) {
+            health(response);
         } else if (path.equals("/metrics")) {
             response.sendText(200, Metrics.CONTENT_TYPE, metrics.text());
         } else {
@@ -101,6 +103,7 @@ public final class ServingEndpoint implements AutoCloseable {
     @Override
     public void close() {
         server.close();
+        auth.close();
         urgent.close();
         threads.shutdownNow();
     }

@@ -6,6 +6,7 @@ import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpVersion;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -16,15 +17,13 @@ import org.jspecify.annotations.Nullable;
  * @param body null for none
  */
 public record ClientRequest(
-        String method, String path, Map<String, String> headers, byte @Nullable [] body) {
+        String method,
+        String path,
+        List<Map.Entry<String, String>> headers,
+        byte @Nullable [] body) {
 
     public ClientRequest {
-        headers = Map.copyOf(headers);
-    }
-
-    /** A GET request. */
-    public static ClientRequest get(String path, Map<String, String> headers) {
-        return new ClientRequest("GET", path, headers, null);
+        headers = List.copyOf(headers);
     }
 
     FullHttpRequest message(String authority) {
@@ -35,7 +34,7 @@ public record ClientRequest(
                         path,
                         body == null ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(body));
         message.headers().set(HttpHeaderNames.HOST, authority);
-        headers.forEach((name, value) -> message.headers().set(name, value));
+        headers.forEach(each -> message.headers().add(each.getKey(), each.getValue()));
         if (body != null) {
             message.headers().setInt(HttpHeaderNames.CONTENT_LENGTH, body.length);
         }

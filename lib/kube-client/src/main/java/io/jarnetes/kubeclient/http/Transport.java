@@ -4,6 +4,8 @@ import io.jarnetes.base.tls.Tls;
 import io.jarnetes.net.HeaderRules;
 import io.jarnetes.net.Urls;
 import io.jarnetes.net.dial.ChannelDialer;
+import io.jarnetes.net.dial.ProxyHandshake;
+import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -36,6 +38,8 @@ public final class Transport implements AutoCloseable {
     private final int port;
     private final String authority;
     private final String base;
+    private final String serverName;
+    private final @Nullable URI proxy;
     private final Supplier<@Nullable SslContext> tls;
     private final ClientLoop shared;
     private final EventLoop loop;
@@ -62,7 +66,11 @@ public final class Transport implements AutoCloseable {
      * @param tls null for http; must offer {@code h2} and {@code http/1.1} by ALPN
      */
     public Transport(String server, @Nullable SslContext tls, Duration connectLimit) {
-        this(server, connectLimit, () -> tls, new ClientLoop());
+        this(
+                new KubeConfig(server, null, null, null, null, false),
+                connectLimit,
+                () -> tls,
+                new ClientLoop());
     }
 
     /**
@@ -70,11 +78,13 @@ public final class Transport implements AutoCloseable {
      *     credentials have changed
      */
     public Transport(
-            String server,
+            KubeConfig config,
             Duration connectLimit,
             Supplier<@Nullable SslContext> tls,
             ClientLoop shared) {
-        URI url = URI.create(server);
+        URI url = URI.create(config.server().replaceFirst("(?<![:/])/+$", ""));
+        this.serverName = config.serverName();
+        this.proxy = config.proxy();
         this.host = Urls.host(url);
         this.port = Urls.portOrDefault(url);
         this.authority = Urls.authority(url);
@@ -108,8 +118,7 @@ public final class Transport implements AutoCloseable {
                 throw new IOException("http: no Host in request URL");
             }
             ClientRequest sent = request.request;
-            HeaderRules.checkRequest(
-                    sent.method(), authority, sent.path(), sent.headers().entrySet());
+            HeaderRules.checkRequest(sent.method(), authority, sent.path(), sent.headers());
             loop.execute(() -> {
                 waiting.add(request);
                 followCredentials();
@@ -187,11 +196,15 @@ public final class Transport implements AutoCloseable {
         if (dialling != null || dialled != null || closed) {
             return;
         }
-        dialling = dialer.dial(host, port, this::initialize);
+        dialling =
+                proxy == null
+                        ? dialer.dial(host, port, this::initialize)
+                        : dialer.dial(
+                                Urls.host(proxy), ProxyHandshake.port(proxy), this::initialize);
         dialling.whenComplete((channel, failure) -> {
             if (failure != null) {
                 dialling = null;
-                refuse(failure);
+                refuse(proxy == null ? failure : ProxyHandshake.unreachable(failure));
             }
         });
     }
@@ -215,12 +228,27 @@ public final class Transport implements AutoCloseable {
         dialling = null;
         dialled = channel;
         channel.pipeline().addLast(new Lost());
+        if (proxy == null) {
+            greetServer(channel);
+            return;
+        }
+        ProxyHandshake handshake = new ProxyHandshake(proxy, host, port);
+        channel.pipeline()
+                .addLast(
+                        new ProxyTunnel(
+                                handshake,
+                                dialer.limit(),
+                                () -> greetServer(channel),
+                                why -> refuse(channel, why)));
+    }
+
+    private void greetServer(Channel channel) {
         SslContext context = newest;
         if (context == null) {
             http1(channel);
             return;
         }
-        SslHandler handler = context.newHandler(channel.alloc(), host, port);
+        SslHandler handler = context.newHandler(channel.alloc(), serverName, port);
         // The requests learn of a failed handshake from its future.
         CloseOnError refused = new CloseOnError();
         channel.pipeline().addLast(handler, refused);

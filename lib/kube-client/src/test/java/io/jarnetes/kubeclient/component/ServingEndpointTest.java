@@ -7,7 +7,7 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
-import io.jarnetes.kubeclient.KubeConfig;
+import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,7 +29,13 @@ class ServingEndpointTest {
         try (nobody;
                 ServingEndpoint endpoint =
                         ServingEndpoint.start(
-                                new ServingConfig("127.0.0.1", 0, null, null, Tls.Protocol.DEFAULT),
+                                new ServingConfig(
+                                        "127.0.0.1",
+                                        0,
+                                        null,
+                                        null,
+                                        Tls.Protocol.DEFAULT,
+                                        Delegation.DEFAULT),
                                 nobody,
                                 healthy::get,
                                 Log.none());
@@ -61,7 +67,8 @@ class ServingEndpointTest {
         try (nobody;
                 ServingEndpoint endpoint =
                         ServingEndpoint.start(
-                                new ServingConfig("127.0.0.1", 0, null, null, newest),
+                                new ServingConfig(
+                                        "127.0.0.1", 0, null, null, newest, Delegation.DEFAULT),
                                 nobody,
                                 () -> true,
                                 Log.none())) {

@@ -1,6 +1,7 @@
 package io.jarnetes.net.client;
 
 import io.jarnetes.base.tls.SocketTls;
+import io.jarnetes.net.dial.ProxyHandshake;
 import io.jarnetes.net.dial.SocketDialer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -11,30 +12,41 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Opens the connections of a {@link RemoteServer}.
  *
- * @param tls null for http
+ * @param source of the TLS settings
  * @param name the name that the server's certificate must have
- * @param tunnelTo the server's host and port if the route leads to a proxy, otherwise empty
+ * @param tunnel makes a handshake if the route leads to a proxy; otherwise null
  */
-record Connector(RemoteServer.Route route, @Nullable SocketTls tls, String name, String tunnelTo)
+record Connector(
+        RemoteServer.Route route,
+        RemoteServer.TlsSource source,
+        String name,
+        @Nullable Supplier<ProxyHandshake> tunnel)
         implements RemoteServer.Opener {
     /** For calls without a time limit, as in Go's default transport. */
     private static final Duration DIAL_LIMIT = Duration.ofSeconds(30);
 
     @Override
-    public KeptConnection open(TimeLimit limit) throws IOException {
-        Socket socket = SocketDialer.tcp(find(limit), limit.left(DIAL_LIMIT));
+    public @Nullable SocketTls tls() throws IOException {
+        return source.current();
+    }
+
+    @Override
+    public KeptConnection open(TimeLimit limit, @Nullable SocketTls tls) throws IOException {
+        Socket socket = dial(limit);
         try {
             limit.guard(socket);
-            if (!tunnelTo.isEmpty()) {
-                tunnel(socket);
+            if (tunnel != null) {
+                passProxy(socket, tunnel.get());
             }
-            Socket spoken = secure(socket);
-            return new KeptConnection(spoken.getInputStream(), spoken.getOutputStream(), socket);
+            Socket spoken = secure(socket, tls);
+            return new KeptConnection(
+                    spoken.getInputStream(), spoken.getOutputStream(), socket, tls);
         } catch (IOException | RuntimeException e) {
             socket.close();
             throw e;
@@ -61,19 +73,22 @@ record Connector(RemoteServer.Route route, @Nullable SocketTls tls, String name,
         }
     }
 
-    /** Nothing is lost in the reader's buffer, because in TLS the client speaks first. */
-    private void tunnel(Socket socket) throws IOException {
-        KeptConnection proxy =
-                new KeptConnection(socket.getInputStream(), socket.getOutputStream(), socket);
-        proxy.write(
-                new RemoteRequest("CONNECT", tunnelTo, List.of(), new byte[0], false), tunnelTo);
-        int status = proxy.reader().head().status();
-        if (status != 200) {
-            throw new IOException("the proxy refused the connection with status " + status);
+    private Socket dial(TimeLimit limit) throws IOException {
+        try {
+            return SocketDialer.tcp(find(limit), limit.left(DIAL_LIMIT));
+        } catch (IOException e) {
+            throw tunnel == null ? e : ProxyHandshake.unreachable(e);
         }
     }
 
-    private Socket secure(Socket socket) throws IOException {
+    private static void passProxy(Socket socket, ProxyHandshake handshake) throws IOException {
+        socket.getOutputStream().write(handshake.greeting());
+        while (!handshake.isDone()) {
+            socket.getOutputStream().write(handshake.receive(socket.getInputStream().read()));
+        }
+    }
+
+    private Socket secure(Socket socket, @Nullable SocketTls tls) throws IOException {
         try {
             return tls == null ? socket : tls.connect(socket, name, socket.getPort(), "http/1.1");
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.jarnetes.net.client;
 
+import io.jarnetes.base.tls.SocketTls;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -9,6 +10,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** One open connection, which is used for one request at a time. */
 final class KeptConnection implements Closeable {
@@ -16,16 +18,23 @@ final class KeptConnection implements Closeable {
     private final InputStream in;
     private final OutputStream out;
     private final ResponseReader reader;
+    private final @Nullable SocketTls tls;
     private long idleSinceNanos;
 
     /**
      * @param plain the socket below TLS, because closing that never blocks
      */
-    KeptConnection(InputStream in, OutputStream out, Closeable plain) {
+    KeptConnection(InputStream in, OutputStream out, Closeable plain, @Nullable SocketTls tls) {
+        this.tls = tls;
         this.plain = plain;
         this.in = new BufferedInputStream(in);
         this.out = new BufferedOutputStream(out);
         this.reader = new ResponseReader(this.in);
+    }
+
+    /** Whether it was opened with these very certificates. */
+    boolean uses(@Nullable SocketTls current) {
+        return tls == current;
     }
 
     void idle() {

@@ -4,6 +4,7 @@ import io.jarnetes.base.tls.SocketTls;
 import io.jarnetes.net.HeaderRules;
 import io.jarnetes.net.Urls;
 import io.jarnetes.net.dial.DialRules;
+import io.jarnetes.net.dial.ProxyHandshake;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,9 +47,20 @@ public final class RemoteServer implements AutoCloseable {
         List<InetSocketAddress> find() throws IOException;
     }
 
+    /** Certificates that may be replaced; asked for each request. */
+    @FunctionalInterface
+    public interface TlsSource {
+        /** Null for http. Idle connections are used only while this returns the same object. */
+        @Nullable SocketTls current() throws IOException;
+    }
+
     @FunctionalInterface
     interface Opener {
-        KeptConnection open(TimeLimit limit) throws IOException;
+        KeptConnection open(TimeLimit limit, @Nullable SocketTls tls) throws IOException;
+
+        default @Nullable SocketTls tls() throws IOException {
+            return null;
+        }
     }
 
     /**
@@ -56,7 +69,21 @@ public final class RemoteServer implements AutoCloseable {
      * @param tls null for http
      */
     public RemoteServer(String authority, String name, Route route, @Nullable SocketTls tls) {
-        this(authority, new Connector(route, tls, name, ""));
+        this(authority, new Connector(route, () -> tls, name, null));
+    }
+
+    /** Like the constructor, with certificates that may be replaced. */
+    public static RemoteServer following(
+            String authority, String name, Route route, TlsSource tls) {
+        return new RemoteServer(authority, new Connector(route, tls, name, null));
+    }
+
+    /** The server of a URL, which is reached through a tunnel of a proxy. */
+    public static RemoteServer behind(URI proxy, URI url, String name, TlsSource tls) {
+        Route route = to(Urls.host(proxy), ProxyHandshake.port(proxy));
+        Supplier<ProxyHandshake> tunnel =
+                () -> new ProxyHandshake(proxy, Urls.host(url), Urls.portOrDefault(url));
+        return new RemoteServer(Urls.authority(url), new Connector(route, tls, name, tunnel));
     }
 
     RemoteServer(String authority, Opener opener) {
@@ -77,7 +104,8 @@ public final class RemoteServer implements AutoCloseable {
     /** For one request over a connection that is open already, such as a Unix domain socket. */
     public static RemoteServer over(
             String authority, InputStream in, OutputStream out, Closeable socket) {
-        return new RemoteServer(authority, limit -> new KeptConnection(in, out, socket));
+        return new RemoteServer(
+                authority, (limit, tls) -> new KeptConnection(in, out, socket, tls));
     }
 
     /** The route to a host, given by its name or address. */
@@ -115,7 +143,8 @@ public final class RemoteServer implements AutoCloseable {
     }
 
     private RemoteResponse send(RemoteRequest request, TimeLimit limit) throws IOException {
-        KeptConnection kept = request.repeatable() ? takeIdle() : null;
+        SocketTls tls = opener.tls();
+        KeptConnection kept = request.repeatable() ? takeIdle(tls) : null;
         if (kept != null) {
             try {
                 return exchange(kept, request, limit);
@@ -126,7 +155,7 @@ public final class RemoteServer implements AutoCloseable {
                 }
             }
         }
-        KeptConnection fresh = opener.open(limit);
+        KeptConnection fresh = opener.open(limit, tls);
         try {
             return exchange(fresh, request, limit);
         } catch (IOException e) {
@@ -152,9 +181,9 @@ public final class RemoteServer implements AutoCloseable {
         }
     }
 
-    private synchronized @Nullable KeptConnection takeIdle() {
+    private synchronized @Nullable KeptConnection takeIdle(@Nullable SocketTls tls) {
         for (KeptConnection next = idle.pollLast(); next != null; next = idle.pollLast()) {
-            if (next.idleNanos() < MAX_IDLE_NANOS) {
+            if (next.idleNanos() < MAX_IDLE_NANOS && next.uses(tls)) {
                 return next;
             }
             next.close();

@@ -124,11 +124,9 @@ public final class UrlClient implements AutoCloseable {
 
     private RemoteServer behind(URI via, URI url) {
         String host = Urls.host(url);
-        boolean secure = Urls.isHttps(url);
-        String tunnelTo = secure ? Urls.hostPort(host, Urls.portOrDefault(url)) : "";
-        return new RemoteServer(
-                Urls.authority(url),
-                new Connector(RemoteServer.to(via), secure ? tls : null, host, tunnelTo));
+        return Urls.isHttps(url)
+                ? RemoteServer.behind(via, url, host, () -> tls)
+                : new RemoteServer(Urls.authority(url), host, RemoteServer.to(via), null);
     }
 
     @Override

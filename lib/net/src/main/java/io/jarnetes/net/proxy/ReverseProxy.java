@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -42,6 +43,21 @@ public final class ReverseProxy {
                     "transfer-encoding",
                     "upgrade");
 
+    /** Only the proxy decides which web pages may read its responses. */
+    private static final Set<String> CORS =
+            Set.of(
+                    "access-control-allow-credentials",
+                    "access-control-allow-headers",
+                    "access-control-allow-methods",
+                    "access-control-allow-origin");
+
+    /** What becomes of the other server's redirects. */
+    public enum Redirects {
+        FORWARD,
+        /** The client gets 502, because it might follow one with its credentials. */
+        REJECT
+    }
+
     private ReverseProxy() {}
 
     /**
@@ -58,10 +74,11 @@ public final class ReverseProxy {
             WebRequest request,
             List<Map.Entry<String, String>> added,
             Duration time,
+            Redirects redirects,
             ResponseWriter client)
             throws IOException {
         List<Map.Entry<String, String>> headers = endToEnd(request.headers());
-        String upgrade = request.header("Upgrade");
+        String upgrade = upgrade(request);
         if (!upgrade.isEmpty()) {
             headers.add(Map.entry("Connection", "Upgrade"));
             headers.add(Map.entry("Upgrade", upgrade));
@@ -72,12 +89,38 @@ public final class ReverseProxy {
                 new RemoteRequest(
                         request.method(), request.target(), headers, request.body(), harmless);
         try (RemoteResponse response = server.send(sent, time)) {
-            if (response.status() == SWITCHED && upgrade.isEmpty()) {
-                throw new IOException("the server switched protocols without being asked to");
+            checkUpgrade(!upgrade.isEmpty(), response.status());
+            if (redirects == Redirects.REJECT
+                    && response.status() / 100 == 3
+                    && !response.header("Location").isEmpty()) {
+                client.sendText(
+                        502,
+                        ResponseWriter.PLAIN_TEXT,
+                        "the backend attempted to redirect this request, which is not permitted");
+                return;
             }
             // A watch ends with its client, even while the other server sends nothing.
             client.onClose(response::close);
             pass(response, client);
+        }
+    }
+
+    /**
+     * The protocol that the client asks for; empty for none. Only the proxy itself could take h2c.
+     */
+    private static String upgrade(WebRequest request) {
+        String protocol = request.header("Upgrade");
+        String connection = String.join(",", HeaderRules.all(request.headers(), "Connection"));
+        boolean asked = connection.toLowerCase(Locale.ROOT).contains("upgrade");
+        return asked && !protocol.toLowerCase(Locale.ROOT).contains("h2c") ? protocol : "";
+    }
+
+    private static void checkUpgrade(boolean asked, int status) throws IOException {
+        if (status == SWITCHED && !asked) {
+            throw new IOException("the server switched protocols without being asked to");
+        }
+        if (status != SWITCHED && status < 400 && asked) {
+            throw new IOException("invalid upgrade response: status code " + status);
         }
     }
 
@@ -97,6 +140,7 @@ public final class ReverseProxy {
 
     private static void stream(RemoteResponse response, ResponseWriter client) throws IOException {
         List<Map.Entry<String, String>> headers = endToEnd(response.headers());
+        headers.removeIf(each -> CORS.contains(each.getKey().toLowerCase(Locale.ROOT)));
         String length = response.header("Content-Length");
         if (!length.isEmpty() && response.header("Transfer-Encoding").isEmpty()) {
             headers.add(Map.entry("Content-Length", length));

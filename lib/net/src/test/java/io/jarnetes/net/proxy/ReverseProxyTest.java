@@ -39,7 +39,12 @@ class ReverseProxyTest {
         return servers.serve((request, response) -> {
             try (RemoteServer server = new RemoteServer("there", "there", route, null)) {
                 ReverseProxy.forward(
-                        server, request, List.of(Map.entry("Own", "1")), Duration.ZERO, response);
+                        server,
+                        request,
+                        List.of(Map.entry("Own", "1")),
+                        Duration.ZERO,
+                        ReverseProxy.Redirects.REJECT,
+                        response);
             } catch (IOException e) {
                 response.sendText(502, "text/plain", e.toString());
             }
@@ -107,7 +112,8 @@ class ReverseProxyTest {
                                 List.of(),
                                 new ByteArrayInputStream(new byte[size]),
                                 OutputStream.nullOutputStream()));
-        try (Socket client = TestServers.send(port, "GET / HTTP/1.1~Upgrade: x~~")) {
+        try (Socket client =
+                TestServers.send(port, "GET / HTTP/1.1~Connection: Upgrade~Upgrade: x~~")) {
             TestServers.readUntil(client, "\r\n\r\n");
             assertThat(client.getInputStream().transferTo(OutputStream.nullOutputStream()))
                     .isEqualTo(size);
@@ -145,5 +151,32 @@ class ReverseProxyTest {
     void aResponseThatIsCutOffGetsNoLastChunk() throws IOException {
         assertThat(TestServers.ask(proxyTo(ReverseProxyTest::begin), "GET / HTTP/1.1~~"))
                 .endsWith("first\r\n");
+    }
+
+    @Test
+    void redirectsAndPermissionsForWebPagesAreNotPassedOn() throws IOException {
+        int port =
+                proxyTo((request, response) -> {
+                    response.start(
+                            Integer.parseInt(request.path().substring(1)),
+                            List.of(
+                                    Map.entry("Location", "/x"),
+                                    Map.entry("Access-Control-Allow-Origin", "*")));
+                    response.end();
+                });
+        assertThat(TestServers.ask(port, "GET /307 HTTP/1.1~Connection: close~~"))
+                .startsWith("HTTP/1.1 502")
+                .doesNotContain("Location")
+                .endsWith("which is not permitted");
+        assertThat(TestServers.ask(port, "GET /201 HTTP/1.1~Connection: close~~"))
+                .contains("Location: /x")
+                .doesNotContain("Access-Control");
+    }
+
+    @Test
+    void anUpgradeMustSwitchOrFail() throws IOException {
+        int port = proxyTo((request, response) -> response.sendText(200, "text/plain", "plain"));
+        assertThat(TestServers.ask(port, "GET / HTTP/1.1~Connection: Upgrade, close~Upgrade: x~~"))
+                .endsWith("invalid upgrade response: status code 200");
     }
 }

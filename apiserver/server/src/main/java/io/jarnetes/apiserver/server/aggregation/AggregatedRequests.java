@@ -13,9 +13,7 @@ import java.net.URISyntaxException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -25,44 +23,38 @@ final class AggregatedRequests {
     /** Discovery has to be quick, because kubectl waits for it. */
     private static final Duration DISCOVERY = Duration.ofSeconds(5);
 
+    private static final String FORWARDED_URI = "X-Forwarded-Uri";
+
     private AggregatedRequests() {}
 
-    static void forward(RemoteApi api, ApiRequest request, ApiResponse response) {
+    static void forward(FrontProxy proxy, RemoteApi api, ApiRequest request, ApiResponse response) {
         if (!api.available()) {
             refuse(response, "service unavailable");
             return;
         }
         boolean discovery = !request.info().isResourceRequest();
-        WebRequest asked =
-                new WebRequest(request.method(), target(request), headers(request), request.body());
+        String target = target(request);
+        List<Map.Entry<String, String>> headers = proxy.harmless(request.headers());
+        headers.removeIf(each -> each.getKey().equalsIgnoreCase(FORWARDED_URI));
+        headers.add(Map.entry(FORWARDED_URI, target.split("\\?", 2)[0]));
+        WebRequest asked = new WebRequest(request.method(), target, headers, request.body());
         try {
             ReverseProxy.forward(
                     api.server(),
                     asked,
                     FrontProxy.headers(request.user()),
                     discovery ? DISCOVERY : Duration.ZERO,
+                    proxy.redirects(),
                     response);
         } catch (SimulatedServerException e) {
             throw ApiException.notImplemented(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            refuse(response, String.valueOf(e.getMessage()));
+            refuse(response, "error trying to reach service: " + e.getMessage());
         }
     }
 
     private static void refuse(ApiResponse response, String why) {
         response.sendText(503, ResponseWriter.PLAIN_TEXT, why + "\n");
-    }
-
-    /** The client's headers, without those in which it could claim to be somebody else. */
-    private static List<Map.Entry<String, String>> headers(ApiRequest request) {
-        List<Map.Entry<String, String>> headers = new ArrayList<>();
-        for (String name : request.headers().names()) {
-            String lower = name.toLowerCase(Locale.ROOT);
-            if (!lower.startsWith("x-remote-") && !lower.startsWith("impersonate-")) {
-                request.headers().all(name).forEach(value -> headers.add(Map.entry(name, value)));
-            }
-        }
-        return headers;
     }
 
     private static String target(ApiRequest request) {

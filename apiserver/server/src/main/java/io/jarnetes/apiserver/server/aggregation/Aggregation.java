@@ -12,19 +12,12 @@ import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.reviews.ServiceRoute;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
-import io.jarnetes.base.tls.SocketTls;
-import io.jarnetes.base.tls.Tls;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.client.RemoteServer;
-import io.jarnetes.text.pem.Pem;
-import io.jarnetes.text.pem.TlsException;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import java.nio.charset.StandardCharsets;
-import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -35,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -47,30 +39,29 @@ public final class Aggregation implements Informer.Sink, AutoCloseable {
     private static final String OPENAPI = "/openapi/v3";
 
     private final Listers listers;
-    private final Tls.@Nullable Identity identity;
+    private final FrontProxy proxy;
     private final RandomGenerator random;
-    private final Log log;
+
     private final AvailabilityChecks checks;
     private final Map<String, RemoteApi> byName = new HashMap<>();
     private volatile Map<GroupVersion, RemoteApi> apis = Map.of();
 
     /**
-     * @param identity of this server as a front proxy; null for none
      * @param random chooses among endpoints; must be safe for all threads
      */
     @Inject
     public Aggregation(
             Registry registry,
             Listers listers,
-            Tls.@Nullable Identity identity,
+            FrontProxy proxy,
             RandomGenerator random,
             InstantSource clock,
             Supervisor supervisor,
             Log log) {
         this.listers = listers;
-        this.identity = identity;
+        this.proxy = proxy;
         this.random = random;
-        this.log = log;
+
         this.checks = new AvailabilityChecks(registry, listers, () -> apis, clock, supervisor, log);
     }
 
@@ -82,7 +73,7 @@ public final class Aggregation implements Informer.Sink, AutoCloseable {
             if (api == null || api.simulated() && document) {
                 own.handle(request, response);
             } else {
-                AggregatedRequests.forward(api, request, response);
+                AggregatedRequests.forward(proxy, api, request, response);
             }
         };
     }
@@ -104,7 +95,11 @@ public final class Aggregation implements Informer.Sink, AutoCloseable {
         String path = request.path();
         String[] parts =
                 (path.startsWith(OPENAPI) ? path.substring(OPENAPI.length()) : path).split("/", 5);
-        boolean named = parts.length > 3 && parts[1].equals("apis");
+        // Everybody may read below /openapi, so only the document itself is forwarded from there.
+        boolean named =
+                (path.startsWith(OPENAPI) ? parts.length == 4 : parts.length > 3)
+                        && parts[0].isEmpty()
+                        && parts[1].equals("apis");
         return named
                 ? Optional.ofNullable(apis.get(new GroupVersion(parts[2], parts[3])))
                 : Optional.empty();
@@ -187,11 +182,7 @@ public final class Aggregation implements Informer.Sink, AutoCloseable {
         }
         drop(name);
         if (spec.path("service").isObject()) {
-            try {
-                byName.put(name, RemoteApi.of(service, server(spec)));
-            } catch (TlsException e) {
-                log.error("an APIService can't be used", "name", name, "err", e.getMessage());
-            }
+            byName.put(name, RemoteApi.of(service, server(spec)));
         }
     }
 
@@ -200,23 +191,11 @@ public final class Aggregation implements Informer.Sink, AutoCloseable {
         String name = Trees.text(spec, "service", "name");
         int port = (int) Trees.number(spec, 443, "service", "port");
         String host = name + "." + namespace + ".svc";
-        return new RemoteServer(
+        return RemoteServer.following(
                 host + ":" + port,
                 host,
                 new ServiceRoute(listers, namespace, name, port, random),
-                new SocketTls(identity, authorities(spec)));
-    }
-
-    private static @Nullable List<X509Certificate> authorities(JsonNode spec) {
-        if (Trees.flag(spec, "insecureSkipTLSVerify")) {
-            return null;
-        }
-        String bundle = Trees.text(spec, "caBundle");
-        return bundle.isEmpty()
-                ? Tls.systemAuthorities()
-                : Pem.certificates(
-                        new String(Base64.getDecoder().decode(bundle), StandardCharsets.UTF_8),
-                        "caBundle");
+                new ApiServiceTls(spec, proxy.identity()));
     }
 
     private void publish() {

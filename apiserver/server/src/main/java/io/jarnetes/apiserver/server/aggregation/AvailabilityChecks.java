@@ -208,10 +208,7 @@ final class AvailabilityChecks implements AutoCloseable {
                         + ":"
                         + api.port()
                         + api.path();
-        List<Map.Entry<String, String>> headers = new ArrayList<>(FrontProxy.headers(AGGREGATOR));
-        headers.add(Map.entry("Accept", "application/json"));
-        RemoteRequest request = new RemoteRequest("GET", api.path(), headers, new byte[0], true);
-        try (RemoteResponse answer = api.server().send(request, PATIENCE)) {
+        try (RemoteResponse answer = get(api, api.path())) {
             if (answer.status() < 200 || answer.status() >= 300) {
                 return Finding.bad(
                         "FailedDiscoveryCheck",
@@ -224,7 +221,7 @@ final class AvailabilityChecks implements AutoCloseable {
             }
             resources.put(
                     api.version(), RemoteResources.read(api.version(), answer.read(MAX_BYTES)));
-            openApi(api, headers);
+            openApi(api);
             return PASSED;
         } catch (SimulatedServerException e) {
             // The API counts as available, because no namespace can be deleted while any API is
@@ -248,11 +245,10 @@ final class AvailabilityChecks implements AutoCloseable {
      * Finds out where the server has the OpenAPI document of its version. A server without one is
      * healthy, too.
      */
-    private void openApi(RemoteApi api, List<Map.Entry<String, String>> headers) {
-        RemoteRequest request = new RemoteRequest("GET", "/openapi/v3", headers, new byte[0], true);
+    private void openApi(RemoteApi api) {
         String path = api.path().substring(1);
         String url = "";
-        try (RemoteResponse answer = api.server().send(request, PATIENCE)) {
+        try (RemoteResponse answer = get(api, "/openapi/v3")) {
             if (answer.status() == 200) {
                 JsonNode index = MAPPER.readTree(answer.read(MAX_BYTES));
                 url = Trees.text(index, "paths", path, "serverRelativeURL");
@@ -270,6 +266,13 @@ final class AvailabilityChecks implements AutoCloseable {
         } else {
             documents.put(path, url);
         }
+    }
+
+    private static RemoteResponse get(RemoteApi api, String path) throws IOException {
+        List<Map.Entry<String, String>> headers = new ArrayList<>(FrontProxy.headers(AGGREGATOR));
+        headers.add(Map.entry("Accept", "application/json"));
+        return api.server()
+                .send(new RemoteRequest("GET", path, headers, new byte[0], true), PATIENCE);
     }
 
     /** OpenAPI documents of other servers: path and URL, as the index has them. */

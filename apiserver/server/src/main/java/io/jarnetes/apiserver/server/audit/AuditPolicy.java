@@ -43,7 +43,7 @@ public final class AuditPolicy {
     record Resources(String group, List<String> resources, List<String> names) {
 
         private boolean match(Attributes asked) {
-            if (!group.equals(asked.apiGroup())) {
+            if (!group.equals("*") && !group.equals(asked.apiGroup())) {
                 return false;
             }
             boolean named = names.isEmpty() || names.contains(asked.name());

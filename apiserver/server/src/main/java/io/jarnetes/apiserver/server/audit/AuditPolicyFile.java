@@ -2,20 +2,23 @@ package io.jarnetes.apiserver.server.audit;
 
 import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.server.registry.validation.NameRules;
+import io.jarnetes.base.FieldTypes;
+import io.jarnetes.base.log.Log;
 import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
+import io.jarnetes.kubemodel.Trees;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Reads {@code --audit-policy-file}; the error messages are upstream's. */
 public final class AuditPolicyFile {
@@ -25,6 +28,25 @@ public final class AuditPolicyFile {
     private static final List<String> LEVELS =
             Stream.of(AuditPolicy.Level.values()).map(AuditPolicy.Level::word).toList();
 
+    private static final FieldTypes FIELDS =
+            new FieldTypes(
+                    """
+                    metadata any
+                    omitStages strings
+                    omitManagedFields bool
+                    rules[].level string
+                    rules[].users strings
+                    rules[].userGroups strings
+                    rules[].verbs strings
+                    rules[].resources[].group string
+                    rules[].resources[].resources strings
+                    rules[].resources[].resourceNames strings
+                    rules[].namespaces strings
+                    rules[].nonResourceURLs strings
+                    rules[].omitStages strings
+                    rules[].omitManagedFields bool
+                    """);
+
     private final List<String> errors = new ArrayList<>();
 
     private AuditPolicyFile() {}
@@ -32,10 +54,10 @@ public final class AuditPolicyFile {
     /**
      * @throws IOException with everything that is wrong
      */
-    public static AuditPolicy read(Path file) throws IOException {
-        String text;
+    public static AuditPolicy read(Path file, Log log) throws IOException {
+        byte[] text;
         try {
-            text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            text = Files.readAllBytes(file);
         } catch (IOException e) {
             throw new IOException(
                     "loading audit policy file: failed to read file path \""
@@ -48,35 +70,43 @@ public final class AuditPolicyFile {
                     e);
         }
         try {
-            return parse(text);
+            return parse(text, log.with("file", file));
         } catch (IllegalArgumentException e) {
             throw new IOException(
                     "loading audit policy file: " + e.getMessage() + ": from file " + file, e);
         }
     }
 
-    static AuditPolicy parse(String yaml) {
-        Map<?, ?> root;
+    private static JsonNode decode(byte[] yaml, Log log) {
+        JsonNode root;
         try {
-            root = map(Yaml.values(yaml), "the policy");
-        } catch (YamlException e) {
+            Yaml.Document document = Yaml.read(yaml);
+            document.strictErrors().forEach(log::warn);
+            root = document.tree();
+            FIELDS.checkLeniently(root, log);
+        } catch (YamlException | IllegalArgumentException e) {
             throw new IllegalArgumentException("failed decoding: " + e.getMessage(), e);
         }
-        String version = String.valueOf(root.get("apiVersion"));
-        if (!version.equals("audit.k8s.io/v1") || !"Policy".equals(root.get("kind"))) {
+        String version = Trees.text(root, "apiVersion");
+        if (!version.equals("audit.k8s.io/v1") || !"Policy".equals(Trees.text(root, "kind"))) {
             throw new IllegalArgumentException(
                     "failed decoding: no kind \""
-                            + root.get("kind")
+                            + Trees.text(root, "kind")
                             + "\" is registered for version \""
                             + version
                             + "\"");
         }
+        return root;
+    }
+
+    static AuditPolicy parse(byte[] yaml, Log log) {
+        JsonNode root = decode(yaml, log);
         AuditPolicyFile file = new AuditPolicyFile();
         Set<String> omitted = file.stages(root.get("omitStages"), "omitStages");
         List<AuditPolicy.Rule> rules = new ArrayList<>();
-        for (Object each : list(root.get("rules"), "rules")) {
+        for (JsonNode each : root.path("rules")) {
             String path = "rules[" + rules.size() + "]";
-            rules.add(file.rule(map(each, path), path));
+            rules.add(file.rule(each, path));
         }
         if (!file.errors.isEmpty()) {
             throw new IllegalArgumentException(Aggregate.text(file.errors));
@@ -84,32 +114,33 @@ public final class AuditPolicyFile {
         if (rules.isEmpty()) {
             throw new IllegalArgumentException("loaded illegal policy with 0 rules");
         }
-        return new AuditPolicy(rules, omitted, Boolean.TRUE.equals(root.get("omitManagedFields")));
+        return new AuditPolicy(rules, omitted, Trees.flag(root, "omitManagedFields"));
     }
 
-    private AuditPolicy.Rule rule(Map<?, ?> rule, String path) {
-        List<String> urls = texts(rule.get("nonResourceURLs"), path + ".nonResourceURLs");
+    private AuditPolicy.Rule rule(JsonNode rule, String path) {
+        List<String> urls = Trees.texts(rule, "nonResourceURLs");
         List<AuditPolicy.Resources> resources = new ArrayList<>();
-        for (Object each : list(rule.get("resources"), path + ".resources")) {
-            resources.add(resources(map(each, path + ".resources"), path + ".resources"));
+        for (JsonNode each : rule.path("resources")) {
+            resources.add(resources(each, path + ".resources"));
         }
-        List<String> namespaces = texts(rule.get("namespaces"), path + ".namespaces");
-        AuditPolicy.Level level = level(rule.get("level"), path + ".level");
+        List<String> namespaces = Trees.texts(rule, "namespaces");
+        AuditPolicy.Level level = level(Trees.text(rule, "level"), path + ".level");
         checkUrls(urls, path + ".nonResourceURLs", !resources.isEmpty() || !namespaces.isEmpty());
         return new AuditPolicy.Rule(
                 level,
-                texts(rule.get("users"), path + ".users"),
-                texts(rule.get("userGroups"), path + ".userGroups"),
-                texts(rule.get("verbs"), path + ".verbs"),
+                Trees.texts(rule, "users"),
+                Trees.texts(rule, "userGroups"),
+                Trees.texts(rule, "verbs"),
                 resources,
                 namespaces,
                 urls,
                 stages(rule.get("omitStages"), path + ".omitStages"),
-                rule.get("omitManagedFields") instanceof Boolean omit ? omit : null);
+                rule.hasNonNull("omitManagedFields")
+                        ? Trees.flag(rule, "omitManagedFields")
+                        : null);
     }
 
-    private AuditPolicy.Level level(@Nullable Object value, String path) {
-        String word = value == null ? "" : value.toString();
+    private AuditPolicy.Level level(String word, String path) {
         int at = LEVELS.indexOf(word);
         if (at >= 0) {
             return AuditPolicy.Level.values()[at];
@@ -122,9 +153,15 @@ public final class AuditPolicyFile {
         return AuditPolicy.Level.NONE;
     }
 
-    private AuditPolicy.Resources resources(Map<?, ?> value, String path) {
-        List<String> names = texts(value.get("resourceNames"), path + ".resourceNames");
-        List<String> resources = texts(value.get("resources"), path + ".resources");
+    private AuditPolicy.Resources resources(JsonNode value, String path) {
+        String group = Trees.text(value, "group");
+        List<String> wrong = NameRules.dns1123Subdomain(group);
+        if (!group.isEmpty() && !group.equals("*") && !wrong.isEmpty()) {
+            errors.add(
+                    FieldError.invalid(path + ".group", group, String.join(",", wrong)).toString());
+        }
+        List<String> names = Trees.texts(value, "resourceNames");
+        List<String> resources = Trees.texts(value, "resources");
         if (!names.isEmpty() && resources.isEmpty()) {
             errors.add(
                     FieldError.invalid(
@@ -133,8 +170,7 @@ public final class AuditPolicyFile {
                                     "using resourceNames requires at least one resource")
                             .toString());
         }
-        Object group = value.get("group");
-        return new AuditPolicy.Resources(group == null ? "" : group.toString(), resources, names);
+        return new AuditPolicy.Resources(group, resources, names);
     }
 
     private void checkUrls(List<String> urls, String path, boolean resources) {
@@ -164,8 +200,8 @@ public final class AuditPolicyFile {
         }
     }
 
-    private Set<String> stages(@Nullable Object value, String path) {
-        List<String> stages = texts(value, path);
+    private Set<String> stages(@Nullable JsonNode value, String path) {
+        List<String> stages = Trees.texts(value);
         for (int i = 0; i < stages.size(); i++) {
             if (!STAGES.contains(stages.get(i))) {
                 errors.add(
@@ -177,26 +213,5 @@ public final class AuditPolicyFile {
             }
         }
         return new HashSet<>(stages);
-    }
-
-    private static List<String> texts(@Nullable Object value, String path) {
-        return list(value, path).stream().map(String::valueOf).toList();
-    }
-
-    private static List<?> list(@Nullable Object value, String path) {
-        if (value == null) {
-            return List.of();
-        }
-        if (value instanceof List<?> list) {
-            return list;
-        }
-        throw new IllegalArgumentException("failed decoding: " + path + " must be a list");
-    }
-
-    private static Map<?, ?> map(@Nullable Object value, String path) {
-        if (value instanceof Map<?, ?> map) {
-            return map;
-        }
-        throw new IllegalArgumentException("failed decoding: " + path + " must be a mapping");
     }
 }

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.authentication;
 
+import io.jarnetes.net.UserHeaders;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Function;
@@ -35,7 +36,12 @@ public record AuthenticationRequest(
 
     /** The bearer token of the Authorization header, or an empty text. */
     public String bearerToken() {
-        String value = header("authorization").strip();
+        return bearerToken(UserHeaders.text(header("authorization")));
+    }
+
+    /** The bearer token in a value of that header, or an empty text. */
+    public static String bearerToken(String authorization) {
+        String value = authorization.strip();
         int space = value.indexOf(' ');
         if (space < 0 || !value.substring(0, space).equalsIgnoreCase("bearer")) {
             return "";

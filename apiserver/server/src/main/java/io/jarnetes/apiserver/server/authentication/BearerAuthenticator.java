@@ -16,7 +16,19 @@ public final class BearerAuthenticator implements Authenticator, TokenAuthentica
     @Override
     public Optional<Authentication> authenticate(AuthenticationRequest request)
             throws AuthenticationException {
-        String token = request.bearerToken();
+        return require(request.bearerToken(), request);
+    }
+
+    /**
+     * Like {@link #authenticate(AuthenticationRequest)}, for a token among a WebSocket's protocols.
+     */
+    public Optional<Authentication> authenticateWebSocket(AuthenticationRequest request)
+            throws AuthenticationException {
+        return require(WebSocketTokens.of(request), request);
+    }
+
+    private Optional<Authentication> require(String token, AuthenticationRequest request)
+            throws AuthenticationException {
         if (token.isEmpty()) {
             return Optional.empty();
         }
@@ -35,6 +47,9 @@ public final class BearerAuthenticator implements Authenticator, TokenAuthentica
     @Override
     public Optional<Authentication> authenticate(String token, List<String> audiences)
             throws AuthenticationException {
+        if (token.isEmpty()) {
+            return Optional.empty();
+        }
         List<AuthenticationException> complaints = new ArrayList<>();
         for (TokenAuthenticator part : parts) {
             try {

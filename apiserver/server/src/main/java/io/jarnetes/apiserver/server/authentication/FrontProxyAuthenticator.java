@@ -1,16 +1,14 @@
 package io.jarnetes.apiserver.server.authentication;
 
 import io.jarnetes.base.tls.Subjects;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
+import io.jarnetes.net.HeaderRules;
+import io.jarnetes.net.UserHeaders;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Requests that come through a front proxy, which has authenticated the sender and names it in
@@ -32,7 +30,16 @@ public final class FrontProxyAuthenticator implements Authenticator {
             List<String> usernameHeaders,
             List<String> uidHeaders,
             List<String> groupHeaders,
-            List<String> extraHeaderPrefixes) {}
+            List<String> extraHeaderPrefixes) {
+        /** Whether a header with this name says something about the user. */
+        public boolean namesUser(String header) {
+            return Stream.of(usernameHeaders, uidHeaders, groupHeaders)
+                            .flatMap(List::stream)
+                            .anyMatch(header::equalsIgnoreCase)
+                    || extraHeaderPrefixes.stream()
+                            .anyMatch(prefix -> HeaderRules.hasPrefix(header, prefix));
+        }
+    }
 
     public FrontProxyAuthenticator(ClientCertificates authorities, Settings settings) {
         this.authorities = authorities;
@@ -47,6 +54,34 @@ public final class FrontProxyAuthenticator implements Authenticator {
         if (chain.isEmpty() || name.isEmpty()) {
             return Optional.empty();
         }
+        verify(chain);
+        List<String> groups =
+                settings.groupHeaders.stream()
+                        .flatMap(header -> request.headers().apply(header).stream())
+                        .filter(group -> !group.isEmpty())
+                        .map(UserHeaders::text)
+                        .toList();
+        Map<String, List<String>> extra =
+                UserHeaders.extra(
+                        settings.extraHeaderPrefixes, request.headerNames(), request.headers());
+        return Optional.of(
+                new Authentication(
+                        new UserInfo(name, first(request, settings.uidHeaders), groups, extra)));
+    }
+
+    /**
+     * Keeps a client with an unknown certificate from passing as anonymous. This step comes after
+     * all other authenticators, so that their clients don't pay for a failing verification.
+     */
+    public Optional<Authentication> refuseStrangers(AuthenticationRequest request)
+            throws AuthenticationException {
+        if (!request.clientCertificates().isEmpty()) {
+            verify(request.clientCertificates());
+        }
+        return Optional.empty();
+    }
+
+    private void verify(List<X509Certificate> chain) throws AuthenticationException {
         try {
             authorities.verify(chain);
         } catch (CertificateException e) {
@@ -57,36 +92,15 @@ public final class FrontProxyAuthenticator implements Authenticator {
             throw new AuthenticationException(
                     "x509: subject with cn=" + proxy + " is not in the allowed list");
         }
-        List<String> groups = new ArrayList<>();
-        settings.groupHeaders.forEach(header -> groups.addAll(request.headers().apply(header)));
-        UserInfo user =
-                new UserInfo(name, first(request, settings.uidHeaders), groups, extra(request));
-        return Optional.of(new Authentication(user));
     }
 
     private static String first(AuthenticationRequest request, List<String> headers) {
         for (String header : headers) {
             String value = request.header(header);
             if (!value.isEmpty()) {
-                return value;
+                return UserHeaders.text(value);
             }
         }
         return "";
-    }
-
-    private Map<String, List<String>> extra(AuthenticationRequest request) {
-        Map<String, List<String>> extra = new HashMap<>();
-        for (String prefix : settings.extraHeaderPrefixes) {
-            String lower = prefix.toLowerCase(Locale.ROOT);
-            for (String header : request.headerNames()) {
-                if (header.startsWith(lower)) {
-                    String key = header.substring(lower.length()).replace("+", "%2B");
-                    extra.put(
-                            URLDecoder.decode(key, StandardCharsets.UTF_8),
-                            request.headers().apply(header));
-                }
-            }
-        }
-        return extra;
     }
 }

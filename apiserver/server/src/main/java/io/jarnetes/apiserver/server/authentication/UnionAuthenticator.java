@@ -46,11 +46,6 @@ public final class UnionAuthenticator implements Authenticator {
     }
 
     private static Authentication known(Authentication found) {
-        UserInfo user = found.user();
-        if (user.name().equals(UserInfo.ANONYMOUS)
-                || user.inGroup(UserInfo.GROUP_UNAUTHENTICATED)) {
-            return found;
-        }
-        return new Authentication(user.withGroup(UserInfo.GROUP_AUTHENTICATED), found.audiences());
+        return new Authentication(found.user().authenticated(), found.audiences());
     }
 }

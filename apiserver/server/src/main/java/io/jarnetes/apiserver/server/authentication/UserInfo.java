@@ -1,8 +1,11 @@
 package io.jarnetes.apiserver.server.authentication;
 
+import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The sender of a request: what upstream calls {@code user.Info}.
@@ -11,7 +14,7 @@ import java.util.Map;
  *     the authenticator gives
  * @param uid empty if the authenticator has none
  * @param groups in the authenticator's order
- * @param extra further facts by key, keys in lower case
+ * @param extra further facts by key
  */
 public record UserInfo(
         String name, String uid, List<String> groups, Map<String, List<String>> extra) {
@@ -65,6 +68,28 @@ public record UserInfo(
     /** The user name of a service account. */
     public static String serviceAccountName(String namespace, String name) {
         return SERVICE_ACCOUNT_PREFIX + namespace + ':' + name;
+    }
+
+    /** The same user in {@code system:authenticated}, unless it is marked as the opposite. */
+    public UserInfo authenticated() {
+        return name.equals(ANONYMOUS) || inGroup(GROUP_UNAUTHENTICATED)
+                ? this
+                : withGroup(GROUP_AUTHENTICATED);
+    }
+
+    /**
+     * Reads a user from a review.
+     *
+     * @param nameField {@code username} or {@code user}
+     */
+    public static UserInfo of(JsonNode tree, String nameField) {
+        Map<String, List<String>> extra = new HashMap<>();
+        tree.path("extra").forEachEntry((key, values) -> extra.put(key, Trees.texts(values)));
+        return new UserInfo(
+                Trees.text(tree, nameField),
+                Trees.text(tree, "uid"),
+                Trees.texts(tree, "groups"),
+                extra);
     }
 
     /** The same user in one more group, unless it is in it already. */

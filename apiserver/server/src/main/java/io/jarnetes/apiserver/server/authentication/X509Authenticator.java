@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Client certificates ({@code --client-ca-file}): CN is the user's name, each O a group. */
 public final class X509Authenticator implements Authenticator {
@@ -56,14 +57,26 @@ public final class X509Authenticator implements Authenticator {
                             + e.getMessage(),
                     e);
         }
-        UserInfo user = lock.get(() -> users.computeIfAbsent(leaf, X509Authenticator::user));
+        UserInfo known = lock.<@Nullable UserInfo>get(() -> users.get(leaf));
+        UserInfo user = known == null ? user(leaf) : known;
+        if (known == null) {
+            lock.run(() -> users.put(leaf, user));
+        }
         return user.name().isEmpty() ? Optional.empty() : Optional.of(new Authentication(user));
     }
 
-    private static UserInfo user(X509Certificate leaf) {
+    private static UserInfo user(X509Certificate leaf) throws AuthenticationException {
+        List<String> uids = Subjects.uids(leaf);
+        if (uids.size() > 1) {
+            throw new AuthenticationException(
+                    "expected 1 UID, but found multiple: [" + String.join(" ", uids) + "]");
+        }
+        if (uids.contains("")) {
+            throw new AuthenticationException("UID cannot be an empty string");
+        }
         return new UserInfo(
                 Subjects.commonName(leaf),
-                "",
+                uids.isEmpty() ? "" : uids.getFirst(),
                 Subjects.organizations(leaf),
                 Map.of(UserInfo.CREDENTIAL_ID, List.of("X509SHA256=" + fingerprint(leaf))));
     }

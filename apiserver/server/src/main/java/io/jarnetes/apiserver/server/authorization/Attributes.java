@@ -58,8 +58,13 @@ public record Attributes(
 
     /** The same with another verb. */
     public Attributes withVerb(String other) {
+        return by(user, other);
+    }
+
+    /** The same with another user and verb. */
+    public Attributes by(UserInfo somebody, String other) {
         return new Attributes(
-                user,
+                somebody,
                 other,
                 namespace,
                 apiGroup,

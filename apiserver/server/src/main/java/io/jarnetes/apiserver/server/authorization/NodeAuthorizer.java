@@ -2,11 +2,14 @@ package io.jarnetes.apiserver.server.authorization;
 
 import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
+import io.jarnetes.apiserver.server.registry.selectors.FieldSelector;
+import io.jarnetes.apiserver.server.registry.selectors.SelectorException;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Lease;
 import io.jarnetes.text.GoQuote;
 import java.util.List;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -238,13 +241,14 @@ public final class NodeAuthorizer implements Authorizer {
     }
 
     private static boolean selects(Attributes asked, String field, String value) {
-        for (String part : asked.fieldSelector().split(",")) {
-            String[] sides = part.split("==?", 2);
-            if (sides.length == 2 && sides[0].equals(field) && sides[1].equals(value)) {
-                return true;
-            }
+        try {
+            return FieldSelector.parse(asked.fieldSelector())
+                    .terms()
+                    .contains(new FieldSelector.Term(field, value, false));
+        } catch (SelectorException e) {
+            // An invalid selector narrows nothing.
+            return false;
         }
-        return false;
     }
 
     private Decision related(String node, Attributes asked) {
@@ -309,6 +313,11 @@ public final class NodeAuthorizer implements Authorizer {
 
     private static boolean namesSecret(ObjectNode volume, String namespace, String name) {
         String own = Trees.text(volume, "spec", "claimRef", "namespace");
+        JsonNode azure = Trees.at(volume, "spec", "azureFile");
+        if (Trees.text(azure, "secretName").equals(name)) {
+            String in = Trees.text(azure, "secretNamespace");
+            return (in.isEmpty() ? own : in).equals(namespace);
+        }
         for (var driver : volume.path("spec").properties()) {
             for (var field : driver.getValue().properties()) {
                 boolean reference =

@@ -111,7 +111,7 @@ public final class PodIndex implements Informer.Sink {
         Set<String> secrets = new HashSet<>();
         Set<String> configMaps = new HashSet<>();
         Set<String> claims = new HashSet<>();
-        Set<String> resourceClaims = new HashSet<>();
+
         for (JsonNode secret : Trees.items(spec, "imagePullSecrets")) {
             secrets.add(Trees.text(secret, "name"));
         }
@@ -121,16 +121,8 @@ public final class PodIndex implements Informer.Sink {
         for (JsonNode volume : Trees.items(spec, "volumes")) {
             volume(volume, Trees.name(pod), secrets, configMaps, claims);
         }
-        for (JsonNode claim : Trees.items(spec, "resourceClaims")) {
-            resourceClaims.add(Trees.text(claim, "resourceClaimName"));
-        }
-        for (JsonNode claim : Trees.items(pod, "status", "resourceClaimStatuses")) {
-            resourceClaims.add(Trees.text(claim, "resourceClaimName"));
-        }
-        resourceClaims.remove("");
         boolean mirror =
-                !Trees.text(pod, "metadata", "annotations", "kubernetes.io/config.mirror")
-                        .isEmpty();
+                Trees.at(pod, "metadata", "annotations").has("kubernetes.io/config.mirror");
         return new Refs(
                 Trees.namespace(pod),
                 Trees.name(pod),
@@ -140,7 +132,23 @@ public final class PodIndex implements Informer.Sink {
                 Set.copyOf(secrets),
                 Set.copyOf(configMaps),
                 Set.copyOf(claims),
-                Set.copyOf(resourceClaims));
+                resourceClaims(pod));
+    }
+
+    /** A claim in the status counts only if the spec has a template for it. */
+    private static Set<String> resourceClaims(ObjectNode pod) {
+        Set<String> names = new HashSet<>();
+        for (JsonNode claim : Trees.items(pod, "spec", "resourceClaims")) {
+            add(names, claim, "resourceClaimName");
+            if (claim.hasNonNull("resourceClaimTemplateName")) {
+                Trees.items(pod, "status", "resourceClaimStatuses").stream()
+                        .filter(status -> status.path("name").equals(claim.path("name")))
+                        .findFirst()
+                        .ifPresent(status -> add(names, status, "resourceClaimName"));
+            }
+        }
+        add(names, pod, "status", "extendedResourceClaimStatus", "resourceClaimName");
+        return Set.copyOf(names);
     }
 
     private static void container(JsonNode container, Set<String> secrets, Set<String> configMaps) {

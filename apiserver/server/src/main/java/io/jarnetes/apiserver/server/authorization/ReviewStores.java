@@ -10,11 +10,11 @@ import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -58,17 +58,29 @@ public final class ReviewStores {
         @Override
         public ObjectNode create(
                 RequestContext context, String name, ObjectNode review, AdmissionHook admission) {
+            admission.mutate(review, null);
             validate(context, review);
             admission.validate(review, null);
             JsonNode spec = review.path("spec");
-            UserInfo user = access == Access.SELF ? context.user() : user(spec);
-            Decision decision = authorizer.authorize(attributes(user, spec));
+            UserInfo user = access == Access.SELF ? context.user() : UserInfo.of(spec, "user");
+            ReviewSelector fields =
+                    ReviewSelector.of(spec.path("resourceAttributes"), ReviewSelector.FIELDS);
+            ReviewSelector labels =
+                    ReviewSelector.of(spec.path("resourceAttributes"), ReviewSelector.LABELS);
+            Decision decision =
+                    authorizer.authorize(attributes(user, spec, fields.text(), labels.text()));
             ObjectNode status = review.putObject("status");
             status.put("allowed", decision.allowed());
             if (decision.verdict() == Decision.Verdict.DENY) {
                 status.put("denied", true);
             }
             Trees.putUnlessEmpty(status, "reason", decision.reason());
+            Trees.putUnlessEmpty(
+                    status,
+                    "evaluationError",
+                    Stream.of(decision.error(), fields.note(), labels.note())
+                            .filter(each -> !each.isEmpty())
+                            .collect(Collectors.joining("; ")));
             return review;
         }
 
@@ -101,13 +113,11 @@ public final class ReviewStores {
                                 "",
                                 "at least one of user or group must be specified"));
             }
-            validateSelector(resources, "fieldSelector", errors);
-            validateSelector(resources, "labelSelector", errors);
+            errors.addAll(ReviewSelector.validate(resources, ReviewSelector.FIELDS));
+            errors.addAll(ReviewSelector.validate(resources, ReviewSelector.LABELS));
+            validateMetadata(review.path("metadata"), errors);
             if (access == Access.LOCAL) {
                 validateLocal(context, resources, paths, errors);
-            } else if (errors.isEmpty() && named(review)) {
-                errors.add(
-                        FieldError.invalid("metadata", review.path("metadata"), "must be empty"));
             }
             if (!errors.isEmpty()) {
                 // Upstream passes no kind here.
@@ -115,10 +125,19 @@ public final class ReviewStores {
             }
         }
 
-        private static boolean named(ObjectNode review) {
-            return review.path("metadata")
-                    .propertyStream()
-                    .anyMatch(each -> !each.getKey().equals("managedFields"));
+        private void validateMetadata(JsonNode metadata, List<FieldError> errors) {
+            boolean local = access == Access.LOCAL;
+            Set<String> allowed =
+                    local ? Set.of("managedFields", "namespace") : Set.of("managedFields");
+            if (metadata.propertyStream()
+                    .anyMatch(each ->
+                            !allowed.contains(each.getKey()) && !Trees.unset(each.getValue()))) {
+                errors.add(
+                        FieldError.invalid(
+                                "metadata",
+                                metadata,
+                                local ? "must be empty except for namespace" : "must be empty"));
+            }
         }
 
         /** The fields as upstream's internal type prints them. */
@@ -126,20 +145,6 @@ public final class ReviewStores {
             return Trees.object()
                     .put("Path", Trees.text(paths, "path"))
                     .put("Verb", Trees.text(paths, "verb"));
-        }
-
-        private static void validateSelector(
-                @Nullable JsonNode resources, String name, List<FieldError> errors) {
-            JsonNode selector = Trees.find(resources, name);
-            String raw = Trees.text(selector, "rawSelector");
-            boolean required = selector != null && !selector.path("requirements").isEmpty();
-            if (!raw.isEmpty() && required) {
-                errors.add(
-                        FieldError.invalid(
-                                "spec.resourceAttributes." + name + ".rawSelector",
-                                raw,
-                                "may not specified at the same time as requirements"));
-            }
         }
 
         private static void validateLocal(
@@ -156,7 +161,7 @@ public final class ReviewStores {
                 return;
             }
             String namespace = Trees.text(resources, "namespace");
-            if (!namespace.equals(context.namespace())) {
+            if (resources != null && !namespace.equals(context.namespace())) {
                 errors.add(
                         FieldError.invalid(
                                 "spec.resourceAttributes.namespace",
@@ -164,38 +169,29 @@ public final class ReviewStores {
                                 "must match metadata.namespace"));
             }
         }
-
-        private static UserInfo user(JsonNode spec) {
-            Map<String, List<String>> extra = new LinkedHashMap<>();
-            spec.path("extra")
-                    .properties()
-                    .forEach(entry ->
-                            extra.put(
-                                    entry.getKey().toLowerCase(Locale.ROOT),
-                                    Trees.texts(entry.getValue())));
-            return new UserInfo(
-                    Trees.text(spec, "user"),
-                    Trees.text(spec, "uid"),
-                    Trees.texts(spec, "groups"),
-                    extra);
-        }
     }
 
-    private static Attributes attributes(UserInfo user, JsonNode spec) {
+    private static Attributes attributes(
+            UserInfo user, JsonNode spec, String fields, String labels) {
         JsonNode paths = Trees.find(spec, "nonResourceAttributes");
         if (paths != null) {
             return Attributes.path(user, Trees.text(paths, "verb"), Trees.text(paths, "path"));
         }
         JsonNode asked = spec.path("resourceAttributes");
-        return Attributes.resource(
+        String version = Trees.text(asked, "version");
+        return new Attributes(
                 user,
                 Trees.text(asked, "verb"),
+                Trees.text(asked, "namespace"),
                 Trees.text(asked, "group"),
-                Trees.text(asked, "version"),
+                version.isEmpty() ? "*" : version,
                 Trees.text(asked, "resource"),
                 Trees.text(asked, "subresource"),
-                Trees.text(asked, "namespace"),
-                Trees.text(asked, "name"));
+                Trees.text(asked, "name"),
+                true,
+                "",
+                fields,
+                labels);
     }
 
     private record RulesReviews(GroupResource resource, Authorizer authorizer) implements Store {
@@ -203,6 +199,7 @@ public final class ReviewStores {
         @Override
         public ObjectNode create(
                 RequestContext context, String name, ObjectNode review, AdmissionHook admission) {
+            admission.mutate(review, null);
             String namespace = Trees.text(review, "spec", "namespace");
             if (namespace.isEmpty()) {
                 throw ApiException.badRequest("no namespace on request");

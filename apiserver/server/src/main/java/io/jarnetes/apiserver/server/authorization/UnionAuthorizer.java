@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.authorization;
 
 import io.jarnetes.apiserver.server.authentication.UserInfo;
+import io.jarnetes.apiserver.server.errors.Aggregate;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,16 +17,21 @@ public final class UnionAuthorizer implements Authorizer {
     @Override
     public Decision authorize(Attributes attributes) {
         List<String> reasons = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         for (Authorizer part : parts) {
             Decision decision = part.authorize(attributes);
             if (decision.verdict() != Decision.Verdict.NO_OPINION) {
                 return decision;
             }
+            if (decision.failed()) {
+                errors.add(decision.error());
+            }
             if (!decision.reason().isEmpty()) {
                 reasons.add(decision.reason());
             }
         }
-        return Decision.noOpinion(String.join("\n", reasons));
+        return Decision.noOpinion(String.join("\n", reasons))
+                .withError(errors.isEmpty() ? "" : Aggregate.text(errors));
     }
 
     @Override

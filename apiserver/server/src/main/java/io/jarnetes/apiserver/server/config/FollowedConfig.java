@@ -8,22 +8,29 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An object made from a file, which is replaced when the file's text changes. If the new text is
- * invalid, that is logged and the old object stays.
+ * invalid, that is logged and the old object stays. The text is tried again now and then, because a
+ * file or server that it names may come later.
  */
 public final class FollowedConfig<T> implements Supplier<T>, AutoCloseable {
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
+    private static final int CHECKS_UNTIL_RETRY = 10;
+
     private final Path file;
     private final String what;
     private final Function<byte[], T> maker;
+    private final BiConsumer<T, T> succession;
     private byte[] text;
+    private String lastFailure = "";
+    private int checks;
     private volatile T made;
     private volatile @Nullable Thread thread;
 
@@ -32,9 +39,13 @@ public final class FollowedConfig<T> implements Supplier<T>, AutoCloseable {
      *
      * @param what names the file in errors
      * @param maker throws IllegalArgumentException for invalid content
+     * @param succession gets the old and the new object, and throws if the change isn't possible
      * @throws IOException when the file can't be read
      */
-    public FollowedConfig(Path file, String what, Function<byte[], T> maker) throws IOException {
+    public FollowedConfig(
+            Path file, String what, Function<byte[], T> maker, BiConsumer<T, T> succession)
+            throws IOException {
+        this.succession = succession;
         this.file = file;
         this.what = what;
         this.maker = maker;
@@ -76,23 +87,32 @@ public final class FollowedConfig<T> implements Supplier<T>, AutoCloseable {
         while (true) {
             try {
                 Thread.sleep(INTERVAL);
-                byte[] now = Files.readAllBytes(file);
-                if (!Arrays.equals(now, text)) {
-                    // Remember the text first, so that an invalid one is reported only once.
-                    text = now;
-                    made = make(now);
-                    log.info("reloaded " + what, "file", file);
-                }
             } catch (InterruptedException e) {
                 return;
-            } catch (IOException | RuntimeException e) {
-                log.error(
-                        "can't reload " + what + ", keeping the old one",
-                        "file",
-                        file,
-                        "err",
-                        String.valueOf(e.getMessage()));
             }
+            check(log);
+        }
+    }
+
+    void check(Log log) {
+        try {
+            byte[] now = Files.readAllBytes(file);
+            boolean retry = !lastFailure.isEmpty() && ++checks % CHECKS_UNTIL_RETRY == 0;
+            if (retry || !Arrays.equals(now, text)) {
+                text = now;
+                T next = make(now);
+                succession.accept(made, next);
+                made = next;
+                lastFailure = "";
+                log.info("reloaded " + what, "file", file);
+            }
+        } catch (IOException | RuntimeException e) {
+            String why = String.valueOf(e.getMessage());
+            if (!why.equals(lastFailure)) {
+                log.error(
+                        "can't reload " + what + ", keeping the old one", "file", file, "err", why);
+            }
+            lastFailure = why;
         }
     }
 

@@ -5,6 +5,7 @@ import io.jarnetes.apiserver.server.authorization.Authorizer;
 import io.jarnetes.apiserver.server.authorization.Decision;
 import io.jarnetes.apiserver.server.authorization.Forbidden;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
+import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -57,6 +58,9 @@ final class CreationCheck {
                         "",
                         "");
         Decision decision = authorizer.authorize(asked);
+        if (decision.failed()) {
+            throw ApiException.internalError(decision.error());
+        }
         if (!decision.allowed()) {
             throw Forbidden.exception(asked, decision.reason());
         }

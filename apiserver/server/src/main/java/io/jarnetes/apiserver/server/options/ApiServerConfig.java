@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.server.authentication.jwt.JwtSettings;
 import io.jarnetes.apiserver.server.authorization.modes.AuthorizerFile;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
 import io.jarnetes.base.tls.Tls;
+import io.jarnetes.net.proxy.ReverseProxy;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -141,6 +142,7 @@ public record ApiServerConfig(
      * @param frontProxyCa null for no front proxy
      * @param proxyCertificate with which this server identifies itself to aggregated ones as a
      *     front proxy, together with {@code proxyKey}; null for none
+     * @param redirects of aggregated servers
      * @param anonymous whether requests without credentials are let in as system:anonymous
      * @param anonymousGiven whether a flag set this, so that {@code config} may not
      * @param config {@code --authentication-config}; null for none
@@ -153,6 +155,7 @@ public record ApiServerConfig(
             FrontProxyAuthenticator.Settings frontProxy,
             @Nullable Path proxyCertificate,
             @Nullable Path proxyKey,
+            ReverseProxy.Redirects redirects,
             @Nullable Path tokenFile,
             boolean bootstrapTokens,
             boolean anonymous,

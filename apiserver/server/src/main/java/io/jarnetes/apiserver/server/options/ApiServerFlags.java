@@ -10,13 +10,12 @@ import io.jarnetes.base.flags.Flags;
 import io.jarnetes.text.flags.FlagException;
 import io.jarnetes.text.flags.FlagSyntax;
 import java.net.InetAddress;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** {@code kube-apiserver}'s flags, and the configuration that they make. */
 public final class ApiServerFlags {
@@ -28,6 +27,8 @@ public final class ApiServerFlags {
 
     /** Flags of missing features, each with the message for those who set it. */
     private final Map<Flag<?>, String> absent = new LinkedHashMap<>();
+
+    private final List<Flag<?>> idle = new ArrayList<>();
 
     private final Flag<String> bindAddress = flags.string("bind-address", "0.0.0.0", "");
     private final Flag<Integer> securePort = flags.integer("secure-port", 6443, "");
@@ -41,19 +42,7 @@ public final class ApiServerFlags {
 
     private final AuthenticationFlags authentication = new AuthenticationFlags(flags);
 
-    private final Flag<List<String>> issuers =
-            flags.stringArray("service-account-issuer", List.of(), "");
-    private final Flag<List<String>> verifyingKeys =
-            flags.stringArray("service-account-key-file", List.of(), "");
-    private final Flag<String> signingKey =
-            flags.string("service-account-signing-key-file", "", "");
-    private final Flag<String> jwksUri = flags.string("service-account-jwks-uri", "", "");
-    private final Flag<Boolean> lookup = flags.bool("service-account-lookup", true, "");
-    private final Flag<Duration> maxExpiration =
-            flags.duration("service-account-max-token-expiration", Duration.ZERO, "");
-    private final Flag<Boolean> extendExpiration =
-            flags.bool("service-account-extend-token-expiration", true, "");
-    private final Flag<List<String>> audiences = list("api-audiences");
+    private final ServiceAccountFlags serviceAccounts = new ServiceAccountFlags(flags);
 
     private final AuthorizationFlags authorization = new AuthorizationFlags(flags);
     private final Flag<List<String>> onlyPlugins = list("admission-control");
@@ -110,7 +99,17 @@ public final class ApiServerFlags {
                         : flags.stringArray(words[0], List.of(), "");
         if (words[2].equals("absent")) {
             absent.put(flag, words[3]);
+        } else {
+            idle.add(flag);
         }
+    }
+
+    /** The names of the given flags that have no effect. */
+    public List<String> withoutEffect() {
+        return Stream.concat(idle.stream(), Stream.of(featureGates))
+                .filter(Flag::changed)
+                .map(Flag::name)
+                .toList();
     }
 
     /**
@@ -187,7 +186,7 @@ public final class ApiServerFlags {
                 serving(),
                 etcd.config(),
                 authentication.config(authorization.modes().contains("AlwaysAllow")),
-                tokens(),
+                serviceAccounts.config(),
                 authorization.config(),
                 new ApiServerConfig.Admission(
                         onlyPlugins.changed() ? onlyPlugins.get() : enablePlugins.get(),
@@ -272,19 +271,7 @@ public final class ApiServerFlags {
                 errors.add("runtime-config invalid key " + key);
             }
         }
-        if (issuers.get().isEmpty()) {
-            errors.add("service-account-issuer is a required flag");
-        }
-        if (verifyingKeys.get().isEmpty() && signingKey.get().isEmpty()) {
-            errors.add(
-                    "either `--service-account-key-file` or `--service-account-signing-endpoint`"
-                            + " must be set");
-        }
-        if (signingKey.get().isEmpty() || issuers.get().isEmpty()) {
-            errors.add(
-                    "--service-account-signing-key-file, --service-account-issuer, and"
-                            + " --api-audiences should be specified together");
-        }
+        serviceAccounts.check(errors);
         if (tlsCertFile.get().isEmpty() != tlsKeyFile.get().isEmpty()) {
             errors.add("--tls-cert-file and --tls-private-key-file must be given together");
         }
@@ -306,20 +293,6 @@ public final class ApiServerFlags {
                         maxStreams.get() == 0 ? HttpServer.Options.MAX_STREAMS : maxStreams.get()),
                 sharedPort.get(),
                 plainLoopback.get());
-    }
-
-    private ApiServerConfig.Tokens tokens() {
-        List<String> keys =
-                verifyingKeys.get().isEmpty() ? List.of(signingKey.get()) : verifyingKeys.get();
-        return new ApiServerConfig.Tokens(
-                issuers.get(),
-                keys.stream().map(Path::of).toList(),
-                Flag.path(signingKey),
-                audiences.get().isEmpty() ? List.of(issuers.get().getFirst()) : audiences.get(),
-                jwksUri.get(),
-                lookup.get(),
-                maxExpiration.get(),
-                extendExpiration.get());
     }
 
     private static InetAddress address(Flag<String> flag) {

@@ -29,9 +29,9 @@ final class AuditFlags {
         policy = flags.string("audit-policy-file", "", "");
         path = flags.string("audit-log-path", "", "");
         format = flags.string("audit-log-format", "json", "");
-        maxMegabytes = flags.integer("audit-log-maxsize", 0, "");
-        maxBackups = flags.integer("audit-log-maxbackup", 0, "");
-        maxDays = flags.integer("audit-log-maxage", 0, "");
+        maxMegabytes = flags.integer("audit-log-maxsize", 100, "");
+        maxBackups = flags.integer("audit-log-maxbackup", 100, "");
+        maxDays = flags.integer("audit-log-maxage", 366, "");
         compress = flags.bool("audit-log-compress", false, "");
         webhook = flags.string("audit-webhook-config-file", "", "");
         backoff = flags.duration("audit-webhook-initial-backoff", Duration.ofSeconds(10), "");

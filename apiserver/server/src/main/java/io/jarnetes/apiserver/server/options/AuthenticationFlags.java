@@ -5,10 +5,13 @@ import io.jarnetes.apiserver.server.authentication.jwt.JwtSettings;
 import io.jarnetes.apiserver.server.authentication.jwt.JwtTokens;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
+import io.jarnetes.net.proxy.ReverseProxy;
 import io.jarnetes.text.GoQuote;
 import io.jarnetes.text.pem.Pem;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 
 /** The flags of {@code kube-apiserver} for authentication; errors are upstream's. */
@@ -21,6 +24,7 @@ final class AuthenticationFlags {
     private final Flag<String> frontProxyCa;
     private final Flag<String> proxyCertificate;
     private final Flag<String> proxyKey;
+    private final Flag<Boolean> rejectRedirects;
     private final Flag<List<String>> frontProxyNames;
     private final Flag<List<String>> frontProxyExtra;
     private final Flag<List<String>> frontProxyGroups;
@@ -50,6 +54,7 @@ final class AuthenticationFlags {
         frontProxyCa = flags.string("requestheader-client-ca-file", "", "");
         proxyCertificate = flags.string("proxy-client-cert-file", "", "");
         proxyKey = flags.string("proxy-client-key-file", "", "");
+        rejectRedirects = flags.bool("aggregator-reject-forwarding-redirect", true, "");
         frontProxyNames = flags.strings("requestheader-allowed-names", List.of(), "");
         frontProxyExtra = flags.strings("requestheader-extra-headers-prefix", List.of(), "");
         frontProxyGroups = flags.strings("requestheader-group-headers", List.of(), "");
@@ -86,7 +91,38 @@ final class AuthenticationFlags {
                 .anyMatch(flag -> flag.changed() && !flag.get().equals(flag.defaultValue()));
     }
 
+    private void checkFrontProxy(List<String> errors) {
+        for (Flag<List<String>> flag :
+                List.of(
+                        frontProxyUsers,
+                        frontProxyGroups,
+                        frontProxyExtra,
+                        frontProxyNames,
+                        frontProxyUids)) {
+            if (flag.get().stream().anyMatch(String::isBlank)) {
+                errors.add("empty value in " + GoQuote.of(flag.name()));
+            }
+        }
+        List<String> uids = frontProxyUids.get();
+        if (!uids.isEmpty() && uids.stream().noneMatch("X-Remote-Uid"::equalsIgnoreCase)) {
+            errors.add(
+                    "--requestheader-uid-headers is set without specifying the standard X-Remote-Uid header - API aggregation will not work");
+        }
+        if (frontProxyNames.get().isEmpty()
+                && !frontProxyCa.get().isEmpty()
+                && !clientCa.get().isEmpty()
+                && !Collections.disjoint(certificates(frontProxyCa), certificates(clientCa))) {
+            errors.add(
+                    "--requestheader-client-ca-file and --client-ca-file contain overlapping certificates; --requestheader-allowed-names must be specified to ensure regular client certificates cannot set authenticating proxy headers for arbitrary users");
+        }
+    }
+
+    private static List<X509Certificate> certificates(Flag<String> file) {
+        return Pem.certificates(Pem.read(Path.of(file.get())), file.get());
+    }
+
     void check(List<String> errors) {
+        checkFrontProxy(errors);
         boolean whole = !issuer.get().isEmpty() && !clientId.get().isEmpty();
         if (oidcAsked() && !config.get().isEmpty()) {
             errors.add("authentication-config file and oidc-* flags are mutually exclusive");
@@ -136,6 +172,9 @@ final class AuthenticationFlags {
                         frontProxyExtra.get()),
                 Flag.path(proxyCertificate),
                 Flag.path(proxyKey),
+                rejectRedirects.get()
+                        ? ReverseProxy.Redirects.REJECT
+                        : ReverseProxy.Redirects.FORWARD,
                 Flag.path(tokenFile),
                 bootstrapTokens.get(),
                 anonymousAuth.get() && !alwaysAllow,
@@ -168,7 +207,8 @@ final class AuthenticationFlags {
                         ""),
                 requiredClaims.get().stream()
                         .map(claim -> claim.split("=", 2))
-                        .map(pair -> new JwtSettings.ClaimRule(pair[0], pair[1], "", ""))
+                        .map(pair ->
+                                new JwtSettings.ClaimRule(pair[0].strip(), pair[1].strip(), "", ""))
                         .toList(),
                 new JwtSettings.Mapping(usernameClaim.get(), prefix, ""),
                 groupsClaim.get().isEmpty()

@@ -4,15 +4,16 @@ import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.codec.DecodeException;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
+import io.jarnetes.apiserver.server.webhook.ServerErrors;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.client.RemoteRequest;
 import io.jarnetes.net.client.RemoteResponse;
 import io.jarnetes.net.client.RemoteServer;
+import io.jarnetes.net.kubeconfig.Login;
 import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
@@ -33,28 +34,25 @@ public final class HookClient {
     private final String origin;
     private final String path;
     private final TreeCodec codec;
-    private final List<Map.Entry<String, String>> headers = new ArrayList<>();
+    private final Login login;
 
     /**
      * @param origin scheme, host and port, as messages name them
-     * @param authorization the header's value, empty for none
      */
-    HookClient(
-            RemoteServer server,
-            String origin,
-            String path,
-            String authorization,
-            TreeCodec codec) {
+    HookClient(RemoteServer server, String origin, String path, Login login, TreeCodec codec) {
         this.server = server;
         this.origin = origin;
         this.path = path;
         this.codec = codec;
+        this.login = login;
+    }
+
+    private List<Map.Entry<String, String>> headers() throws IOException {
+        List<Map.Entry<String, String>> headers = login.headers();
         headers.add(Map.entry("Accept", "application/json, */*"));
         headers.add(Map.entry("Content-Type", "application/json"));
         headers.add(Map.entry("User-Agent", "kube-apiserver-admission"));
-        if (!authorization.isEmpty()) {
-            headers.add(Map.entry("Authorization", authorization));
-        }
+        return headers;
     }
 
     /**
@@ -69,7 +67,8 @@ public final class HookClient {
             throws HookException {
         String target = path + "?timeout=" + time.toSeconds() + "s";
         try (RemoteResponse answer =
-                server.send(new RemoteRequest("POST", target, headers, review, true), time)) {
+                server.send(new RemoteRequest("POST", target, headers(), review, true), time)) {
+            login.answered(answer.status());
             byte[] body = answer.read(MAX_ANSWER_BYTES);
             return read(answer, body, kind);
         } catch (IOException e) {

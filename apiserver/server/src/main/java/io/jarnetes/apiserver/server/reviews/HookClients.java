@@ -4,22 +4,18 @@ import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.base.tls.SocketTls;
-import io.jarnetes.base.tls.Tls;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.Urls;
 import io.jarnetes.net.client.RemoteServer;
-import io.jarnetes.text.pem.Pem;
+import io.jarnetes.net.kubeconfig.Credentials;
 import io.jarnetes.text.pem.TlsException;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
-import java.security.cert.X509Certificate;
-import java.util.Base64;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -129,28 +125,14 @@ public final class HookClients implements AutoCloseable {
             String path,
             RemoteServer.Route route)
             throws IOException {
-        HookCredentials.Login login = credentials.of(host, port);
-        SocketTls tls = new SocketTls(login.identity(), authorities(config));
+        Credentials login = credentials.of(host, port, CaBundles.pem(config));
+        Supplier<SocketTls> tls = login.tls(SocketTls::new);
         return new HookClient(
-                new RemoteServer(authority, host, route, tls),
+                RemoteServer.following(authority, host, route, tls::get),
                 "https://" + authority,
                 clean(path),
-                login.authorization(),
+                login,
                 TreeCodec.of(new ReviewTypes(schema)));
-    }
-
-    private static List<X509Certificate> authorities(JsonNode config) throws IOException {
-        String bundle = Trees.text(config, "caBundle");
-        if (bundle.isEmpty()) {
-            return Tls.systemAuthorities();
-        }
-        String pem = new String(Base64.getDecoder().decode(bundle), StandardCharsets.UTF_8);
-        try {
-            return Pem.certificates(pem, "caBundle");
-        } catch (TlsException e) {
-            throw new IOException(
-                    "unable to load root certificates: unable to parse bytes as PEM block", e);
-        }
     }
 
     /** A path as Go's {@code path.Join} returns it: one slash between parts, none at the end. */

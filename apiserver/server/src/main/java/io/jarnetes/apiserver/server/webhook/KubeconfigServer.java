@@ -1,18 +1,22 @@
 package io.jarnetes.apiserver.server.webhook;
 
+import io.jarnetes.base.FieldTypes;
+import io.jarnetes.base.tls.SocketTls;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.Urls;
 import io.jarnetes.net.client.RemoteRequest;
 import io.jarnetes.net.client.RemoteResponse;
 import io.jarnetes.net.client.RemoteServer;
+import io.jarnetes.net.kubeconfig.Credentials;
+import io.jarnetes.net.kubeconfig.KubeConfig;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -31,7 +35,7 @@ public final class KubeconfigServer implements AutoCloseable {
     private final String target;
     private final Duration timeout;
     private final Duration backoff;
-    private final List<Map.Entry<String, String>> headers = new ArrayList<>();
+    private final Credentials credentials;
 
     /** The response isn't what was expected. */
     private static final class RefusedException extends IOException {
@@ -51,28 +55,45 @@ public final class KubeconfigServer implements AutoCloseable {
      * @param backoff the pause before the second attempt, after a failure that may be temporary; it
      *     grows with each attempt
      * @throws IOException when a file can't be read
-     * @throws IllegalArgumentException with the error in the file
      */
-    public KubeconfigServer(Path kubeconfig, Duration timeout, Duration backoff)
+    public KubeconfigServer(KubeConfig config, Duration timeout, Duration backoff)
             throws IOException {
-        Kubeconfig config = Kubeconfig.read(kubeconfig);
         URI at = URI.create(config.server());
+        URI proxy = config.proxy();
+        this.credentials = config.credentials();
+        Supplier<SocketTls> contexts = credentials.tls(SocketTls::new);
+        RemoteServer.TlsSource tls = Urls.isHttps(at) ? contexts::get : () -> null;
         this.server =
-                new RemoteServer(
-                        Urls.authority(at),
-                        config.name().isEmpty() ? Urls.host(at) : config.name(),
-                        RemoteServer.to(at),
-                        Urls.isHttps(at) ? config.tls() : null);
+                proxy == null
+                        ? RemoteServer.following(
+                                Urls.authority(at), config.serverName(), RemoteServer.to(at), tls)
+                        : RemoteServer.behind(proxy, at, config.serverName(), tls);
         String separator = at.getRawQuery() == null ? "?" : "&";
         this.target = Urls.target(at) + separator + "timeout=" + timeout.toSeconds() + "s";
         this.url = at.getScheme() + "://" + Urls.authority(at) + target;
         this.timeout = timeout;
         this.backoff = backoff;
-        headers.add(Map.entry("Accept", "application/json, */*"));
-        headers.add(Map.entry("Content-Type", "application/json"));
-        if (!config.authorization().isEmpty()) {
-            headers.add(Map.entry("Authorization", config.authorization()));
+    }
+
+    /**
+     * Posts a review, and returns the status of the response.
+     *
+     * @param fields of the response, which may have further ones
+     * @throws IOException also if the response is of another kind, or has values of a wrong type
+     */
+    public JsonNode review(JsonNode review, FieldTypes fields) throws IOException {
+        ObjectNode response = post(review);
+        List<String> errors = new ArrayList<>(fields.check(response).mistyped());
+        for (String field : List.of("apiVersion", "kind")) {
+            String found = Trees.text(response, field);
+            if (!found.isEmpty() && !found.equals(Trees.text(review, field))) {
+                errors.add(field + " must be " + Trees.text(review, field) + ", not " + found);
+            }
         }
+        if (!errors.isEmpty()) {
+            throw new IOException("invalid response of " + url + ": " + String.join(", ", errors));
+        }
+        return response.path("status");
     }
 
     /**
@@ -107,12 +128,16 @@ public final class KubeconfigServer implements AutoCloseable {
     }
 
     private ObjectNode once(byte[] body) throws IOException {
+        List<Map.Entry<String, String>> headers = credentials.headers();
+        headers.add(Map.entry("Accept", "application/json, */*"));
+        headers.add(Map.entry("Content-Type", "application/json"));
         RemoteRequest request = new RemoteRequest("POST", target, headers, body, true);
         int status;
         boolean later;
         String text;
         try (RemoteResponse answer = server.send(request, timeout)) {
             status = answer.status();
+            credentials.answered(status);
             later = !answer.header("Retry-After").isEmpty();
             text = new String(answer.read(MAX_BYTES), StandardCharsets.UTF_8);
         } catch (IOException e) {
@@ -122,7 +147,7 @@ public final class KubeconfigServer implements AutoCloseable {
         if (status / 100 != 2) {
             String why = Trees.text(tree, "message");
             throw new RefusedException(
-                    why.isEmpty() ? "the server at " + url + " returned status " + status : why,
+                    why.isEmpty() ? ServerErrors.text(status, text.strip()) : why,
                     later || status == 429 || status == 500 || status == 504);
         }
         if (tree instanceof ObjectNode object) {

@@ -1,7 +1,7 @@
 /**
  * Calls servers that verify tokens or decide on permissions for this one, or that receive its audit
  * events. {@link io.jarnetes.apiserver.server.webhook.KubeconfigServer} calls the server in a
- * kubeconfig file; {@link io.jarnetes.apiserver.server.webhook.TimedCache} remembers answers.
+ * kubeconfig file.
  *
  * <p>Threads: calls block the virtual threads of the requests that need them.
  */

@@ -1,10 +1,14 @@
 package io.jarnetes.apiserver.server.audit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.authorization.Attributes;
+import io.jarnetes.base.log.KlogLog;
+import io.jarnetes.base.log.Log;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +26,7 @@ class AuditPolicyTest {
     private static final UserInfo BOB = new UserInfo("bob", List.of("devs"));
 
     private static AuditPolicy.Level level(String rule, Attributes asked) {
-        return AuditPolicyFile.parse(HEAD + "rules: [" + rule + "]}").judge(BOB, asked).level();
+        return parse("rules: [" + rule + "]", Log.none()).judge(BOB, asked).level();
     }
 
     private static Attributes pod(String subresource) {
@@ -75,7 +79,7 @@ class AuditPolicyTest {
                     rules: [{level: None, nonResourceURLs: [/x], namespaces: [a]}] | rules[0].nonResourceURLs: Invalid value: ["/x"]: rules cannot apply to both regular resources and non-resource URLs
                     """)
     void invalidPoliciesGetUpstreamsErrors(String policy, String why) {
-        assertThatThrownBy(() -> AuditPolicyFile.parse(HEAD + policy + "}")).hasMessage(why);
+        assertThatThrownBy(() -> parse(policy, Log.none())).hasMessage(why);
     }
 
     @Test
@@ -94,5 +98,29 @@ class AuditPolicyTest {
         try (Stream<Path> all = Files.list(dir)) {
             return all.count();
         }
+    }
+
+    private static AuditPolicy parse(String fields, Log log) {
+        return AuditPolicyFile.parse((HEAD + fields + "}").getBytes(StandardCharsets.UTF_16), log);
+    }
+
+    @Test
+    void noMistakeGoesUnnoticed() {
+        ByteArrayOutputStream logged = new ByteArrayOutputStream();
+        parse("rules: [{level: None, user: [bob]}]", new KlogLog(logged, false, 0, "test"));
+        assertThat(logged.toString(UTF_8)).contains("unknown field", "rules[0].user");
+        assertThatThrownBy(() -> parse("omitManagedFields: 'true'", Log.none()))
+                .hasMessage("failed decoding: omitManagedFields must be true or false");
+        assertThatThrownBy(() ->
+                        parse("rules: [{level: None, resources: [{group: apps/v1}]}]", Log.none()))
+                .hasMessageStartingWith("rules[0].resources.group: Invalid value: \"apps/v1\"");
+    }
+
+    @Test
+    void aStarMatchesAllGroups() {
+        Attributes asked =
+                Attributes.resource(BOB, "get", "apps", "v1", "deployments", "", "a", "b");
+        assertThat(level("{level: Request, resources: [{group: '*'}]}", asked))
+                .isEqualTo(AuditPolicy.Level.REQUEST);
     }
 }

@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.server.webhook.LoopbackServer;
 import io.jarnetes.apiserver.server.webhook.LoopbackServer.Answer;
 import io.jarnetes.base.Eventually;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.net.kubeconfig.KubeConfig;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -135,7 +136,7 @@ class AuditSinksTest {
                 WebhookSink sink =
                         new WebhookSink(
                                 new KubeconfigServer(
-                                        hook.kubeconfig(dir.resolve("hook")),
+                                        KubeConfig.load(hook.kubeconfig(dir.resolve("hook"))),
                                         Duration.ofSeconds(5),
                                         Duration.ofMillis(1)),
                                 Log.none())) {
@@ -153,7 +154,7 @@ class AuditSinksTest {
                 WebhookSink sink =
                         new WebhookSink(
                                 new KubeconfigServer(
-                                        hook.kubeconfig(dir.resolve("hook")),
+                                        KubeConfig.load(hook.kubeconfig(dir.resolve("hook"))),
                                         Duration.ofSeconds(5),
                                         Duration.ofMillis(1)),
                                 Log.none())) {

@@ -9,8 +9,11 @@ import io.jarnetes.apiserver.server.informers.Informer;
 import io.jarnetes.apiserver.server.storage.StoredObject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
 class NodeAuthorizerTest {
@@ -118,5 +121,100 @@ class NodeAuthorizerTest {
                         "ns",
                         "key");
         assertThat(authorizer.authorize(asked)).isEqualTo(Decision.noOpinion(""));
+    }
+
+    @Test
+    void aMirrorPodGrantsNothingEvenIfItsAnnotationIsEmpty() {
+        pods.put(
+                "ns/p",
+                FakeListers.object(
+                        "{'metadata':{'name':'p','namespace':'ns','annotations':{'kubernetes.io/config.mirror':''}},'spec':{'nodeName':'n1','imagePullSecrets':[{'name':'key'}]}}"));
+        assertThat(ask("get", "secrets", "ns", "key").allowed()).isFalse();
+    }
+
+    private void moreObjects() {
+        pods.put(
+                "ns/q",
+                FakeListers.object(
+                        """
+                        {'metadata':{'name':'q','namespace':'ns'},
+                         'spec':{'nodeName':'n1','resourceClaims':[
+                           {'name':'a','resourceClaimName':'named'},{'name':'b','resourceClaimTemplateName':'t'}]},
+                         'status':{'extendedResourceClaimStatus':{'resourceClaimName':'extended'},
+                           'resourceClaimStatuses':[
+                             {'name':'a','resourceClaimName':'foreign'},{'name':'b','resourceClaimName':'made'}]}}
+                        """));
+        String volume =
+                "{'metadata':{'name':'%s'},'spec':{'claimRef':{'namespace':'ns','name':'data'},%s}}";
+        listers.add(
+                "",
+                "persistentvolumes",
+                volume.formatted("a", "'azureFile':{'secretName':'azure'}"));
+        listers.add(
+                "",
+                "persistentvolumes",
+                volume.formatted(
+                        "b",
+                        "'csi':{'controllerPublishSecretRef':{'namespace':'ns','name':'controller'}}"));
+        for (String node : List.of("n1", "n2")) {
+            String object = "{'metadata':{'name':'@'},'spec':{'nodeName':'@'}}".replace("@", node);
+            listers.add("storage.k8s.io", "volumeattachments", object);
+            listers.add("resource.k8s.io", "resourceslices", object);
+        }
+    }
+
+    /**
+     * Of the two words around a bar, the first is allowed and the second is not. A dash is empty.
+     */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "get|update - secrets - ns key -",
+                "get - secrets -|x ns key -",
+                "get - secrets - ns|- key -",
+                "get - secrets - ns azure|controller -",
+                "get - configmaps - ns ca|other -",
+                "get|list - persistentvolumeclaims - ns data -",
+                "patch - persistentvolumeclaims status ns data|other -",
+                "patch - persistentvolumeclaims status|- ns data -",
+                "get - persistentvolumes - - pv|other -",
+                "get resource.k8s.io resourceclaims - ns named|foreign -",
+                "get resource.k8s.io resourceclaims - ns made|t -",
+                "get|update resource.k8s.io resourceclaims - ns extended -",
+                "get storage.k8s.io volumeattachments - - n1|n2 -",
+                "get - serviceaccounts - ns robot|other -",
+                "create - serviceaccounts token|- ns robot -",
+                "update coordination.k8s.io leases - kube-node-lease n1|n2 -",
+                "update coordination.k8s.io leases - kube-node-lease|kube-system n1 -",
+                "get|watch coordination.k8s.io leases - kube-node-lease n1 -",
+                "delete storage.k8s.io csinodes - - n1|n2 -",
+                "get storage.k8s.io csinodes -|status - n1 -",
+                "delete resource.k8s.io resourceslices - - n1|n2 -",
+                "deletecollection resource.k8s.io resourceslices - - - spec.nodeName=n1|-",
+                "get - nodes - - n1|n2 -",
+                "get - nodes -|proxy - n1 -",
+                "get - pods - ns p|other -",
+                "create - pods eviction|exec ns p -",
+                "patch - pods status|- ns p -",
+                "list - pods - - - spec.nodeName==n1|spec.nodeName!=n1",
+                "list - pods - - - a!=b,spec.nodeName=n1|a!=b\\,spec.nodeName=n1",
+                "list|create - services - ns - -"
+            })
+    void eachRightHasItsLimit(String question) {
+        moreObjects();
+        assertThat(allows(question.replaceFirst("\\|\\S+", ""))).isTrue();
+        assertThat(allows(question.replaceFirst("\\S+\\|", ""))).isFalse();
+    }
+
+    private boolean allows(String question) {
+        String[] w =
+                Stream.of(question.split(" "))
+                        .map(word -> word.equals("-") ? "" : word)
+                        .toArray(String[]::new);
+        return authorizer
+                .authorize(
+                        new Attributes(
+                                NODE, w[0], w[4], w[1], "v1", w[2], w[3], w[5], true, "", w[6], ""))
+                .allowed();
     }
 }

@@ -3,12 +3,17 @@ package io.jarnetes.apiserver.server.options;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.apiserver.server.TestIdentity;
 import io.jarnetes.apiserver.server.authentication.jwt.JwtSettings;
+import io.jarnetes.net.proxy.ReverseProxy;
 import io.jarnetes.text.flags.FlagException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -131,5 +136,56 @@ class ApiServerFlagsTest {
         assertThat(config.serving().protocols().http2()).isFalse();
         assertThat(config.requests().shutdownDelay()).isEqualTo(Duration.ofSeconds(3));
         assertThat(config().etcd().compactionInterval()).isEqualTo(Duration.ofMinutes(5));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    --requestheader-extra-headers-prefix=a,,b | empty value in "requestheader-extra-headers-prefix"
+                    --requestheader-uid-headers=Uid | without specifying the standard X-Remote-Uid header
+                    --service-account-issuer= | should not be an empty string
+                    --service-account-issuer=https://issuer | is already specified
+                    --service-account-jwks-uri=http://keys | requires https scheme
+                    --service-account-max-token-expiration=59m | between 1 hour and 2^32 seconds
+                    """)
+    void unsafeAuthenticationFlagsAreRefused(String flag, String message) {
+        assertThatThrownBy(() -> config(flag)).hasMessageContaining(message);
+    }
+
+    @Test
+    void anAuthorityOfClientsAndProxiesNeedsTheProxiesNames(@TempDir Path dir) throws Exception {
+        Path ca =
+                Files.writeString(dir.resolve("ca"), TestIdentity.authority(TestIdentity.of("a")));
+        String clients = "--client-ca-file=" + ca;
+        String proxies = "--requestheader-client-ca-file=" + ca;
+        assertThatThrownBy(() -> config(clients, proxies))
+                .hasMessageContaining("contain overlapping certificates");
+        assertThat(
+                        config(clients, proxies, "--requestheader-allowed-names=front")
+                                .authentication()
+                                .frontProxyCa())
+                .isEqualTo(ca);
+    }
+
+    @Test
+    void defaultsProtect() throws FlagException {
+        assertThat(config().authentication().anonymous()).as("with AlwaysAllow").isFalse();
+        assertThat(config().audit().maxBytes()).isEqualTo(100 << 20);
+        assertThat(config("--service-account-issuer=old").tokens().audiences())
+                .containsExactly("https://issuer", "old");
+        assertThat(
+                        config("--aggregator-reject-forwarding-redirect=false")
+                                .authentication()
+                                .redirects())
+                .isEqualTo(ReverseProxy.Redirects.FORWARD);
+    }
+
+    @Test
+    void givenFlagsWithoutEffectAreNamed() throws FlagException {
+        ApiServerFlags flags = new ApiServerFlags();
+        flags.parse(List.of("--profiling=false", "--secure-port=1"));
+        assertThat(flags.withoutEffect()).containsExactly("profiling");
     }
 }

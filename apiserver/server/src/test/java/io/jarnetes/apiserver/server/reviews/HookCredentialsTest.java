@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,7 +36,7 @@ class HookCredentialsTest {
             throws IOException {
         Files.writeString(dir.resolve("token"), "from a file\n");
         Path file = Files.writeString(dir.resolve("config"), KUBECONFIG);
-        assertThat(HookCredentials.read(file).of(host, port).authorization())
-                .isEqualTo(authorization);
+        assertThat(HookCredentials.read(file).of(host, port, null).headers())
+                .containsExactly(Map.entry("Authorization", authorization));
     }
 }

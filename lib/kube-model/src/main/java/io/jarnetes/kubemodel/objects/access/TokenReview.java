@@ -2,7 +2,7 @@ package io.jarnetes.kubemodel.objects.access;
 
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
-import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** The answer to the question which user a token belongs to. */
 public final class TokenReview extends KubeObject {
@@ -16,11 +16,8 @@ public final class TokenReview extends KubeObject {
         return flag("status", "authenticated");
     }
 
-    public String username() {
-        return text("status", "user", "username");
-    }
-
-    public List<String> groups() {
-        return Trees.texts(tree(), "status", "user", "groups");
+    /** The token's user, with {@code username}, {@code uid}, {@code groups} and {@code extra}. */
+    public JsonNode user() {
+        return Trees.at(tree(), "status", "user");
     }
 }

@@ -4,9 +4,13 @@ import io.jarnetes.apiserver.server.config.ConfigFormat;
 import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.net.client.UrlClient;
+import io.jarnetes.text.GoQuote;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -117,5 +121,31 @@ public record AuthenticationFile(List<Checked> issuers, @Nullable Anonymous anon
             throw new IllegalArgumentException(Aggregate.text(errors));
         }
         return new AuthenticationFile(List.copyOf(checked), anonymous);
+    }
+
+    /**
+     * Checks whether a running server may change to another configuration. Its new issuers must
+     * respond, so that a mistyped URL doesn't lock everybody out.
+     *
+     * @throws IllegalArgumentException if it may not
+     */
+    public void checkSuccessor(AuthenticationFile next) {
+        if (!Objects.equals(anonymous, next.anonymous)) {
+            throw new IllegalArgumentException(
+                    "anonymous: Forbidden: changed from initial configuration file");
+        }
+        for (Checked each : next.issuers) {
+            JwtSettings.Issuer issuer = each.settings.issuer();
+            if (issuers.stream().noneMatch(known -> known.settings.issuer().isSameServer(issuer))) {
+                try (UrlClient fetcher = IssuerKeys.fetcher(issuer)) {
+                    new IssuerKeys(issuer, fetcher).discover();
+                } catch (IOException e) {
+                    throw new IllegalArgumentException(
+                            "oidc: authenticator for issuer %s is not healthy: %s"
+                                    .formatted(GoQuote.of(issuer.url()), e.getMessage()),
+                            e);
+                }
+            }
+        }
     }
 }

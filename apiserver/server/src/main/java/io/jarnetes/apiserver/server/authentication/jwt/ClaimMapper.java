@@ -31,13 +31,17 @@ final class ClaimMapper {
      * @throws AuthenticationException if claims are missing or a rule isn't met
      */
     UserInfo user(ObjectNode claims) throws AuthenticationException {
-        Object values = expressions.needClaims() ? JsonValues.of(claims) : Map.of();
+        Object values = expressions.needClaims() ? new ClaimValues(claims) : Map.of();
         UserInfo user =
                 new UserInfo(
                         username(claims, values),
                         uid(claims, values),
                         groups(claims, values),
                         extra(claims, values));
+        if (user.name().isEmpty()) {
+            String source = settings.username().claim().isEmpty() ? "CEL expression" : "claim";
+            throw failed("empty username via " + source + " is not allowed");
+        }
         checkClaims(claims, values);
         checkUser(user);
         return user;
@@ -77,10 +81,10 @@ final class ClaimMapper {
         if (claim == null) {
             throw failed(doing + ": claim not present");
         }
-        if (!claim.isString()) {
+        if (!claim.isString() && !claim.isNull()) {
             throw failed(doing + ": the claim is not a string");
         }
-        return claim.stringValue();
+        return Trees.text(claim);
     }
 
     private String uid(ObjectNode claims, Object values) throws AuthenticationException {

@@ -41,17 +41,7 @@ final class DistributedClaims {
         if (claim.isEmpty() || claims.has(claim) || source.isEmpty()) {
             return;
         }
-        JsonNode sources = claims.get("_claim_sources");
-        if (sources == null) {
-            throw failed("oidc: no claim sources");
-        }
-        JsonNode place = sources.get(source);
-        if (place == null) {
-            throw failed(
-                    "id token _claim_names contained a source "
-                            + source
-                            + " missing in _claims_sources");
-        }
+        JsonNode place = claims.path("_claim_sources").path(source);
         String url = Trees.text(place, "endpoint");
         if (!url.isEmpty()) {
             claims.set(claim, fetch(url, Trees.text(place, "access_token")));

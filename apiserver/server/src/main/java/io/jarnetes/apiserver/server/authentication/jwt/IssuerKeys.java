@@ -1,26 +1,27 @@
 package io.jarnetes.apiserver.server.authentication.jwt;
 
 import com.nimbusds.jose.JOSEException;
-import com.nimbusds.jose.JWSHeader;
-import com.nimbusds.jose.JWSObject;
-import com.nimbusds.jose.crypto.factories.DefaultJWSVerifierFactory;
 import com.nimbusds.jose.jwk.AsymmetricJWK;
 import com.nimbusds.jose.jwk.JWK;
-import com.nimbusds.jose.jwk.JWKSet;
 import io.jarnetes.apiserver.server.authentication.AuthenticationException;
+import io.jarnetes.apiserver.server.authentication.UnverifiedToken;
+import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.net.client.WholeResponse;
 import io.jarnetes.text.GoQuote;
+import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.security.PublicKey;
 import java.text.ParseException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The keys that an issuer signs with. They are fetched for the first token, and again when a token
@@ -28,7 +29,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class IssuerKeys {
 
-    private static final JsonMapper MAPPER = JsonMapper.builder().build();
     private static final String WELL_KNOWN = "/.well-known/openid-configuration";
 
     /**
@@ -46,7 +46,25 @@ final class IssuerKeys {
      * @param failure why the last attempt to fetch keys failed; empty if it didn't
      * @param triedAt 0 for never
      */
-    private record State(String url, List<JWK> keys, String failure, long triedAt) {}
+    private record State(String url, List<Key> keys, String failure, long triedAt) {}
+
+    private record Key(String id, PublicKey key) {}
+
+    /** A client that trusts the issuer's server. */
+    static UrlClient fetcher(JwtSettings.Issuer issuer) {
+        String authorities = issuer.authorities();
+        return new UrlClient(
+                authorities.isEmpty()
+                        ? null
+                        : Pem.certificates(authorities, "certificateAuthority"));
+    }
+
+    /** Starts with the keys of an earlier configuration, if they came from the same server. */
+    void inherit(IssuerKeys earlier) {
+        if (issuer.isSameServer(earlier.issuer)) {
+            state = earlier.state;
+        }
+    }
 
     IssuerKeys(JwtSettings.Issuer issuer, UrlClient fetcher) {
         this.issuer = issuer;
@@ -56,7 +74,7 @@ final class IssuerKeys {
     /**
      * @throws AuthenticationException if none of the issuer's keys has signed the token
      */
-    void verify(JWSObject token) throws AuthenticationException {
+    void verify(UnverifiedToken token) throws AuthenticationException {
         State known = state;
         if (signed(token, known.keys)) {
             return;
@@ -75,24 +93,28 @@ final class IssuerKeys {
         }
     }
 
-    private static boolean signed(JWSObject token, List<JWK> keys) {
-        JWSHeader header = token.getHeader();
-        for (JWK key : keys) {
-            boolean named = header.getKeyID() == null || header.getKeyID().equals(key.getKeyID());
-            if (named && key instanceof AsymmetricJWK pair) {
-                try {
-                    if (token.verify(
-                            new DefaultJWSVerifierFactory()
-                                    .createJWSVerifier(header, pair.toPublicKey()))) {
-                        return true;
-                    }
-                } catch (JOSEException e) {
-                    // The key doesn't fit the token's algorithm.
-                    continue;
-                }
-            }
+    private static boolean signed(UnverifiedToken token, List<Key> keys) {
+        return keys.stream()
+                .filter(each -> token.keyId().isEmpty() || token.keyId().equals(each.id))
+                .anyMatch(each -> token.isSignedBy(each.key));
+    }
+
+    /**
+     * Reads only the numbers of a key, as Go does; empty for a key that can't verify our
+     * algorithms.
+     */
+    private static Optional<Key> key(JsonNode published) {
+        Map<String, Object> numbers = new HashMap<>();
+        for (String field : List.of("kty", "n", "e", "crv", "x", "y")) {
+            numbers.put(field, Trees.text(published, field));
         }
-        return false;
+        try {
+            return JWK.parse(numbers) instanceof AsymmetricJWK pair
+                    ? Optional.of(new Key(Trees.text(published, "kid"), pair.toPublicKey()))
+                    : Optional.empty();
+        } catch (ParseException | JOSEException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     /**
@@ -117,21 +139,24 @@ final class IssuerKeys {
         String url = known.url;
         try {
             url = url.isEmpty() ? discover() : url;
-            JWKSet set = JWKSet.parse(text(url));
-            return new State(url, List.copyOf(set.getKeys()), "", System.nanoTime());
-        } catch (IOException | ParseException | JacksonException e) {
+            List<Key> keys =
+                    Trees.items(document(url), "keys").stream()
+                            .flatMap(each -> key(each).stream())
+                            .toList();
+            return new State(url, keys, "", System.nanoTime());
+        } catch (IOException e) {
             String why = String.valueOf(e.getMessage());
             return new State(url, known.keys, why, System.nanoTime());
         }
     }
 
     /** The URL of the keys, from the issuer's configuration. */
-    private String discover() throws IOException {
+    String discover() throws IOException {
         String url =
                 issuer.discoveryUrl().isEmpty()
                         ? issuer.url().replaceFirst("/$", "") + WELL_KNOWN
                         : issuer.discoveryUrl();
-        JsonNode discovery = MAPPER.readTree(text(url));
+        JsonNode discovery = document(url);
         String name = Trees.text(discovery, "issuer");
         if (!name.equals(issuer.url())) {
             throw new IOException(
@@ -147,7 +172,7 @@ final class IssuerKeys {
         return keys;
     }
 
-    private String text(String url) throws IOException {
+    private JsonNode document(String url) throws IOException {
         WholeResponse document;
         try {
             document = fetcher.get(url, "");
@@ -157,6 +182,10 @@ final class IssuerKeys {
         if (document.status() != 200) {
             throw new IOException(url + " returned status " + document.status());
         }
-        return document.text(StandardCharsets.UTF_8);
+        try {
+            return Json.parse(document.text(StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException e) {
+            throw new IOException(url + " didn't return a JSON object", e);
+        }
     }
 }

@@ -4,7 +4,6 @@ import io.jarnetes.apiserver.server.authentication.Authentication;
 import io.jarnetes.apiserver.server.authentication.AuthenticationException;
 import io.jarnetes.apiserver.server.authentication.UnverifiedToken;
 import io.jarnetes.net.client.UrlClient;
-import io.jarnetes.text.pem.Pem;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +14,7 @@ final class JwtAuthenticator implements AutoCloseable {
 
     private final String issuer;
     private final UrlClient fetcher;
+    private final IssuerKeys keys;
     private final TokenVerifier verifier;
     private final DistributedClaims elsewhere;
     private final ClaimMapper mapper;
@@ -24,22 +24,26 @@ final class JwtAuthenticator implements AutoCloseable {
      */
     JwtAuthenticator(AuthenticationFile.Checked checked, List<String> algorithms, Clock clock) {
         JwtSettings settings = checked.settings();
-        String authorities = settings.issuer().authorities();
+
         this.issuer = settings.issuer().url();
-        this.fetcher =
-                new UrlClient(
-                        authorities.isEmpty()
-                                ? null
-                                : Pem.certificates(authorities, "certificateAuthority"));
-        this.verifier = new TokenVerifier(settings.issuer(), algorithms, fetcher, clock);
+        this.fetcher = IssuerKeys.fetcher(settings.issuer());
+        this.keys = new IssuerKeys(settings.issuer(), fetcher);
+        this.verifier = new TokenVerifier(settings.issuer(), algorithms, keys, clock);
         this.elsewhere =
                 new DistributedClaims(
                         settings.groups().claim(),
                         fetcher,
-                        url ->
-                                new TokenVerifier(
-                                        settings.issuer().at(url), algorithms, fetcher, clock));
+                        url -> {
+                            JwtSettings.Issuer other = settings.issuer().at(url);
+                            return new TokenVerifier(
+                                    other, algorithms, new IssuerKeys(other, fetcher), clock);
+                        });
         this.mapper = new ClaimMapper(settings, checked.expressions());
+    }
+
+    /** Keeps known keys across a reload, since the issuer may be down just then. */
+    void inherit(JwtAuthenticator earlier) {
+        keys.inherit(earlier.keys);
     }
 
     /** Empty if another issuer made the token. */

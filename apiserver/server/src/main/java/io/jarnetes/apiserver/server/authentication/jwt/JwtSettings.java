@@ -32,6 +32,13 @@ public record JwtSettings(
             String matchPolicy,
             String egressSelector) {
 
+        /** Whether both get their keys from the same place, with the same trust. */
+        boolean isSameServer(Issuer other) {
+            return url.equals(other.url)
+                    && discoveryUrl.equals(other.discoveryUrl)
+                    && authorities.equals(other.authorities);
+        }
+
         /** The same settings for another issuer, which is trusted in the same way. */
         Issuer at(String other) {
             return new Issuer(other, "", authorities, audiences, matchPolicy, egressSelector);

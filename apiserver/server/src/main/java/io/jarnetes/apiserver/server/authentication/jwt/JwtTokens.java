@@ -48,7 +48,9 @@ public final class JwtTokens implements TokenAuthenticator, AutoCloseable {
             synchronized (this) {
                 if (current.file != now) {
                     Current old = current;
-                    current = of(now);
+                    Current next = of(now);
+                    next.issuers.forEach(each -> old.issuers.forEach(each::inherit));
+                    current = next;
                     old.issuers.forEach(JwtAuthenticator::close);
                 }
             }

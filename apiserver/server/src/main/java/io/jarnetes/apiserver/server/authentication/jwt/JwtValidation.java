@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.authentication.jwt;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.server.registry.validation.DomainPaths;
 import io.jarnetes.text.pem.Pem;
 import io.jarnetes.text.pem.TlsException;
 import java.net.URI;
@@ -211,14 +212,7 @@ final class JwtValidation {
             String key = extra.get(i).key();
             int slash = key.indexOf('/');
             String domain = slash < 0 ? "" : key.substring(0, slash);
-            if (key.isEmpty()) {
-                required(at + ".key", "");
-            } else if (slash <= 0 || slash == key.length() - 1) {
-                invalid(
-                        at + ".key",
-                        key,
-                        "must be a domain-prefixed path (such as \"acme.io/foo\")");
-            }
+            errors.addAll(DomainPaths.check(path + "." + at + ".key", key));
             if (!key.equals(key.toLowerCase(Locale.ROOT))) {
                 invalid(at + ".key", key, "must be lowercase");
             }

@@ -1,14 +1,8 @@
 package io.jarnetes.apiserver.server.authentication.jwt;
 
-import com.nimbusds.jose.Header;
-import com.nimbusds.jose.JOSEObject;
-import com.nimbusds.jose.JWSObject;
-import com.nimbusds.jose.util.Base64URL;
 import io.jarnetes.apiserver.server.authentication.AuthenticationException;
-import io.jarnetes.kubemodel.Trees;
-import io.jarnetes.net.client.UrlClient;
+import io.jarnetes.apiserver.server.authentication.UnverifiedToken;
 import io.jarnetes.text.GoQuote;
-import java.text.ParseException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,18 +12,13 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 import java.util.List;
 import java.util.Locale;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Checks whether a token comes from an issuer, is meant for this server, and is valid now. */
 final class TokenVerifier {
 
-    private static final JsonMapper MAPPER = JsonMapper.builder().build();
-
     /** Tolerance for issuers whose clocks are ahead. */
-    private static final Duration LEEWAY = Duration.ofMinutes(5);
+    private static final Duration LEEWAY = Duration.ofMinutes(1);
 
     private static final DateTimeFormatter GO_TIME =
             new DateTimeFormatterBuilder()
@@ -48,10 +37,10 @@ final class TokenVerifier {
      * @param algorithms with which tokens may be signed, such as RS256
      */
     TokenVerifier(
-            JwtSettings.Issuer issuer, List<String> algorithms, UrlClient fetcher, Clock clock) {
+            JwtSettings.Issuer issuer, List<String> algorithms, IssuerKeys keys, Clock clock) {
         this.audiences = issuer.audiences();
         this.algorithms = List.copyOf(algorithms);
-        this.keys = new IssuerKeys(issuer, fetcher);
+        this.keys = keys;
         this.clock = clock;
     }
 
@@ -61,17 +50,9 @@ final class TokenVerifier {
      * @throws AuthenticationException in upstream's words
      */
     ObjectNode verify(String token) throws AuthenticationException {
-        String algorithm;
-        JsonNode claims;
-        try {
-            Base64URL[] parts = JOSEObject.split(token);
-            algorithm = Header.parse(parts[0]).getAlgorithm().getName();
-            claims = MAPPER.readTree(parts[1].decodeToString());
-        } catch (ParseException | JacksonException e) {
-            throw refused("malformed jwt: " + e.getMessage());
-        }
-        checkAudience(claims);
-        checkTimes(claims);
+        UnverifiedToken parsed =
+                UnverifiedToken.parse(token).orElseThrow(() -> refused("malformed jwt"));
+        String algorithm = parsed.algorithm();
         if (!algorithms.contains(algorithm)) {
             throw refused(
                     "id token signed with unsupported algorithm, expected ["
@@ -79,21 +60,18 @@ final class TokenVerifier {
                             + "] got "
                             + GoQuote.of(algorithm));
         }
-        try {
-            keys.verify(JWSObject.parse(token));
-        } catch (ParseException e) {
-            throw refused("malformed jwt: " + e.getMessage());
-        }
-        return (ObjectNode) claims;
+        keys.verify(parsed);
+        StandardClaims claims = new StandardClaims(parsed.claims());
+        checkAudience(claims.audiences());
+        checkTimes(claims.notBefore(), claims.expiry());
+        return parsed.claims();
     }
 
-    private static AuthenticationException refused(String why) {
+    static AuthenticationException refused(String why) {
         return new AuthenticationException("oidc: verify token: oidc: " + why);
     }
 
-    private void checkAudience(JsonNode claims) throws AuthenticationException {
-        String one = Trees.text(claims, "aud");
-        List<String> meant = one.isEmpty() ? Trees.texts(claims, "aud") : List.of(one);
+    private void checkAudience(List<String> meant) throws AuthenticationException {
         List<String> wanted = audiences.stream().sorted().toList();
         if (meant.stream().noneMatch(wanted::contains)) {
             String expected =
@@ -104,13 +82,12 @@ final class TokenVerifier {
         }
     }
 
-    private void checkTimes(JsonNode claims) throws AuthenticationException {
+    private void checkTimes(Instant start, Instant end) throws AuthenticationException {
         Instant now = clock.instant();
-        Instant end = Instant.ofEpochSecond(seconds(claims, "exp"));
-        if (!end.isAfter(now)) {
+        if (end.isBefore(now)) {
             throw refused("token is expired (Token Expiry: " + goTime(end) + ")");
         }
-        Instant start = Instant.ofEpochSecond(seconds(claims, "nbf"));
+
         if (now.plus(LEEWAY).isBefore(start)) {
             throw refused(
                     "current time "
@@ -123,13 +100,5 @@ final class TokenVerifier {
     /** Formats a time as Go prints it. */
     private static String goTime(Instant time) {
         return GO_TIME.format(time.atOffset(ZoneOffset.UTC)) + " +0000 UTC";
-    }
-
-    private static long seconds(JsonNode claims, String name) throws AuthenticationException {
-        long seconds = Trees.number(claims, 0, name);
-        if (Math.abs(seconds) > Instant.MAX.getEpochSecond()) {
-            throw refused("the claim " + name + " is not a valid time");
-        }
-        return seconds;
     }
 }

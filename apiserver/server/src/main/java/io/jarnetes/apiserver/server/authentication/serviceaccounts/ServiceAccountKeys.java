@@ -3,11 +3,8 @@ package io.jarnetes.apiserver.server.authentication.serviceaccounts;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSSigner;
-import com.nimbusds.jose.JWSVerifier;
 import com.nimbusds.jose.crypto.ECDSASigner;
-import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.crypto.RSASSASigner;
-import com.nimbusds.jose.crypto.RSASSAVerifier;
 import io.jarnetes.text.Digests;
 import java.security.GeneralSecurityException;
 import java.security.Key;
@@ -16,9 +13,7 @@ import java.security.PublicKey;
 import java.security.Signature;
 import java.security.interfaces.ECKey;
 import java.security.interfaces.ECPrivateKey;
-import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAKey;
-import java.security.interfaces.RSAPublicKey;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -105,14 +100,6 @@ public final class ServiceAccountKeys {
 
     static JWSSigner signer(PrivateKey key) throws JOSEException {
         return key instanceof ECPrivateKey ec ? new ECDSASigner(ec) : new RSASSASigner(key);
-    }
-
-    static JWSVerifier verifier(PublicKey key) throws JOSEException {
-        return switch (key) {
-            case ECPublicKey ec -> new ECDSAVerifier(ec);
-            case RSAPublicKey rsa -> new RSASSAVerifier(rsa);
-            default -> throw unusable(key);
-        };
     }
 
     private static IllegalArgumentException unusable(Key key) {

@@ -1,22 +1,18 @@
 package io.jarnetes.apiserver.server.authentication.serviceaccounts;
 
-import com.nimbusds.jose.JOSEException;
-import com.nimbusds.jose.JWSObject;
 import io.jarnetes.apiserver.server.authentication.Authentication;
 import io.jarnetes.apiserver.server.authentication.AuthenticationException;
 import io.jarnetes.apiserver.server.authentication.TokenAuthenticator;
 import io.jarnetes.apiserver.server.authentication.UnverifiedToken;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.security.PublicKey;
-import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Service-account tokens: the bound ones of TokenRequest known by their issuer, and the old ones
@@ -25,8 +21,6 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ServiceAccountTokens implements TokenAuthenticator {
 
     static final String LEGACY_ISSUER = "kubernetes/serviceaccount";
-
-    private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
     private final List<String> issuers;
     private final ServiceAccountKeys keys;
@@ -82,32 +76,28 @@ public final class ServiceAccountTokens implements TokenAuthenticator {
         if (shared.isEmpty()) {
             throw new AuthenticationException(
                     "token audiences "
-                            + goList(meant)
+                            + GoQuote.list(meant)
                             + " is invalid for the target audiences "
-                            + goList(asked));
+                            + GoQuote.list(asked));
         }
         UserInfo user = legacy ? validator.legacy(claims, token) : validator.bound(claims);
         return Optional.of(new Authentication(user, shared));
     }
 
     private JsonNode verify(String token) throws AuthenticationException {
-        try {
-            JWSObject parsed = JWSObject.parse(token);
-            String kid = parsed.getHeader().getKeyID();
-            List<PublicKey> candidates = keys.candidates(kid == null ? "" : kid);
-            if (candidates.isEmpty()) {
-                throw new AuthenticationException("invalid signature, no keys found");
+        UnverifiedToken parsed =
+                UnverifiedToken.parse(token)
+                        .orElseThrow(() -> new AuthenticationException("the token can't be read"));
+        List<PublicKey> candidates = keys.candidates(parsed.keyId());
+        if (candidates.isEmpty()) {
+            throw new AuthenticationException("invalid signature, no keys found");
+        }
+        for (PublicKey key : candidates) {
+            // The key decides the algorithm, never the token's header.
+            if (parsed.algorithm().equals(ServiceAccountKeys.algorithm(key).getName())
+                    && parsed.isSignedBy(key)) {
+                return parsed.claims();
             }
-            for (PublicKey key : candidates) {
-                // The key decides the algorithm, never the token's header.
-                boolean fits =
-                        parsed.getHeader().getAlgorithm().equals(ServiceAccountKeys.algorithm(key));
-                if (fits && parsed.verify(ServiceAccountKeys.verifier(key))) {
-                    return MAPPER.readTree(parsed.getPayload().toString());
-                }
-            }
-        } catch (ParseException | JOSEException | JacksonException e) {
-            throw new AuthenticationException("the token can't be read", e);
         }
         throw new AuthenticationException("invalid signature");
     }
@@ -116,9 +106,5 @@ public final class ServiceAccountTokens implements TokenAuthenticator {
         String one = Trees.text(claims, "aud");
         List<String> many = one.isEmpty() ? Trees.texts(claims, "aud") : List.of(one);
         return many.isEmpty() ? ownAudiences : many;
-    }
-
-    private static String goList(List<String> texts) {
-        return "[" + String.join(" ", texts.stream().map(text -> '"' + text + '"').toList()) + "]";
     }
 }

@@ -26,6 +26,7 @@ public final class ServiceAccountValidator {
     private static final Duration LEEWAY = Duration.ofMinutes(1);
     private static final String INVALIDATED = "service account token has been invalidated";
     private static final String LEGACY = "kubernetes.io/serviceaccount/";
+    private static final String INVALID_SINCE = "kubernetes.io/legacy-token-invalid-since";
     private static final String EXTRA = "authentication.kubernetes.io/";
 
     private final Listers listers;
@@ -48,7 +49,7 @@ public final class ServiceAccountValidator {
         String namespace = Trees.text(kubernetes, "namespace");
         JsonNode account = kubernetes.path("serviceaccount");
         String name = Trees.text(account, "name");
-        checkAccount(namespace, name, Trees.text(account, "uid"), LEEWAY);
+        checkAccount(namespace, name, Trees.text(account, "uid"), clock.instant().minus(LEEWAY));
         JsonNode secret = Trees.find(kubernetes, "secret");
         if (secret != null) {
             checkBound("secrets", namespace, secret, "secret");
@@ -75,28 +76,48 @@ public final class ServiceAccountValidator {
 
     /** The account of a token that is kept in a Secret. */
     UserInfo legacy(JsonNode claims, String token) throws AuthenticationException {
-        String namespace = Trees.text(claims, LEGACY + "namespace");
-        String secret = Trees.text(claims, LEGACY + "secret.name");
-        String name = Trees.text(claims, LEGACY + "service-account.name");
-        String uid = Trees.text(claims, LEGACY + "service-account.uid");
-        if (namespace.isEmpty() || secret.isEmpty() || name.isEmpty() || uid.isEmpty()) {
-            throw new AuthenticationException("a claim of the service account is missing");
-        }
-        if (!Trees.text(claims, "sub").equals(UserInfo.serviceAccountName(namespace, name))) {
+        String subject = required(claims, "sub", "sub");
+        String namespace = required(claims, LEGACY + "namespace", "namespace");
+        String secret = required(claims, LEGACY + "secret.name", "secretName");
+        String name = required(claims, LEGACY + "service-account.name", "serviceAccountName");
+        String uid = required(claims, LEGACY + "service-account.uid", "serviceAccountUID");
+        if (!subject.equals(UserInfo.serviceAccountName(namespace, name))) {
             throw new AuthenticationException("sub claim is invalid");
         }
         if (lookup) {
             ObjectNode stored = find("secrets", namespace, secret, "");
-            if (stored == null || deletedBefore(stored, clock.instant())) {
+            if (stored == null || deletedBefore(stored, Instant.MAX)) {
                 throw new AuthenticationException("Token has been invalidated");
             }
             byte[] copy = Base64.getDecoder().decode(Trees.text(stored, "data", "token"));
             if (!MessageDigest.isEqual(copy, token.getBytes(StandardCharsets.UTF_8))) {
                 throw new AuthenticationException("Token does not match server's copy");
             }
-            checkAccount(namespace, name, uid, Duration.ZERO);
+            checkAccount(namespace, name, uid, Instant.MAX);
+            checkNotRetired(stored, name);
         }
         return user(namespace, name, uid, Map.of());
+    }
+
+    private static String required(JsonNode claims, String claim, String word)
+            throws AuthenticationException {
+        if (Trees.text(claims, claim).isEmpty()) {
+            throw new AuthenticationException(word + " claim is missing");
+        }
+        return Trees.text(claims, claim);
+    }
+
+    /** Upstream's controller manager labels the tokens that have long been unused. */
+    private static void checkNotRetired(ObjectNode secret, String account)
+            throws AuthenticationException {
+        if (!Trees.text(secret, "metadata", "labels", INVALID_SINCE).isEmpty()) {
+            String namespace = Trees.namespace(secret);
+            String message =
+                    "the token in secret %s/%s for service account %s/%s has been marked invalid. Use tokens from the TokenRequest API or manually created secret-based tokens, or remove the '%s' label from the secret to temporarily allow use of this token";
+            throw new AuthenticationException(
+                    message.formatted(
+                            namespace, Trees.name(secret), namespace, account, INVALID_SINCE));
+        }
     }
 
     private static UserInfo user(
@@ -121,18 +142,32 @@ public final class ServiceAccountValidator {
     private void checkTimes(JsonNode claims) throws AuthenticationException {
         long now = clock.instant().getEpochSecond();
         long leeway = LEEWAY.toSeconds();
-        if (now - leeway > Trees.number(claims, 0, "exp")) {
+        if (now - leeway > seconds(claims, "exp")) {
             throw new AuthenticationException("service account token has expired");
         }
-        if (now + leeway < Trees.number(claims, 0, "nbf")) {
+        if (now + leeway < seconds(claims, "nbf")) {
             throw new AuthenticationException("service account token is not valid yet");
         }
-        if (now + leeway < Trees.number(claims, 0, "iat")) {
+        if (now + leeway < seconds(claims, "iat")) {
             throw new AuthenticationException("service account token is issued in the future");
         }
     }
 
-    private void checkAccount(String namespace, String name, String uid, Duration leeway)
+    private static double seconds(JsonNode claims, String name) throws AuthenticationException {
+        if (!claims.hasNonNull(name)) {
+            return 0;
+        }
+        if (!claims.path(name).isNumber()) {
+            throw new AuthenticationException(
+                    "go-jose/go-jose/jwt: expected number value to unmarshal NumericDate");
+        }
+        return claims.path(name).numberValue().doubleValue();
+    }
+
+    /**
+     * @param cutoff an account whose deletion began before this counts as gone
+     */
+    private void checkAccount(String namespace, String name, String uid, Instant cutoff)
             throws AuthenticationException {
         ObjectNode account = find("serviceaccounts", namespace, name, uid);
         if (account == null) {
@@ -146,7 +181,7 @@ public final class ServiceAccountValidator {
                             + uid
                             + ")");
         }
-        if (deletedBefore(account, clock.instant().minus(leeway))) {
+        if (deletedBefore(account, cutoff)) {
             throw new AuthenticationException(
                     "service account " + namespace + "/" + name + " has been deleted");
         }

@@ -74,6 +74,7 @@ public final class TokenRequestStore implements Store {
     @Override
     public ObjectNode create(
             RequestContext context, String name, ObjectNode request, AdmissionHook admission) {
+        admission.mutate(request, null);
         checkNames(context, name, request);
         ObjectNode account = get(context, "serviceaccounts", context.namespace(), name);
         ObjectNode metadata = Trees.child(request, "metadata");
@@ -92,7 +93,7 @@ public final class TokenRequestStore implements Store {
         metadata.put("name", name).put("namespace", context.namespace());
         metadata.put("uid", Trees.uid(account)).put("creationTimestamp", now.toString());
         ObjectNode spec = spec(request);
-        admission.mutate(request, null);
+
         admission.validate(request, null);
         Bound bound = bound(context, name, Trees.find(spec, "boundObjectRef"));
         long seconds = Trees.number(spec, DEFAULT_SECONDS, "expirationSeconds");

@@ -1,5 +1,7 @@
 package io.jarnetes.apiserver.server.authentication.tokens;
 
+import io.jarnetes.apiserver.schema.codec.DecodeException;
+import io.jarnetes.apiserver.schema.codec.GoTime;
 import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.authentication.Authentication;
 import io.jarnetes.apiserver.server.authentication.TokenAuthenticator;
@@ -8,13 +10,11 @@ import io.jarnetes.kubemodel.Trees;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Clock;
-import java.time.DateTimeException;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
@@ -61,26 +61,28 @@ public final class BootstrapTokens implements TokenAuthenticator {
                 && Trees.text(secret, "metadata", "deletionTimestamp").isEmpty()
                 && data(secret, "token-id").equals(id)
                 && data(secret, "usage-bootstrap-authentication").equals("true")
+                && extraGroups(secret).stream().allMatch(EXTRA_GROUP.asMatchPredicate())
                 && !expired(data(secret, "expiration"));
     }
 
     private boolean expired(String time) {
         try {
-            return !time.isEmpty() && Instant.parse(time).isBefore(clock.instant());
-        } catch (DateTimeException e) {
+            return !time.isEmpty() && GoTime.parse(time).isBefore(clock.instant());
+        } catch (DecodeException e) {
             // A token whose expiry can't be read counts as expired, as upstream has it.
             return true;
         }
     }
 
     private static UserInfo user(ObjectNode secret, String id) {
-        List<String> groups = new ArrayList<>(List.of(GROUP));
-        for (String group : data(secret, "auth-extra-groups").split(",")) {
-            if (EXTRA_GROUP.matcher(group).matches()) {
-                groups.add(group);
-            }
-        }
-        return new UserInfo("system:bootstrap:" + id, "", groups, Map.of());
+        Set<String> groups = new TreeSet<>(extraGroups(secret));
+        groups.add(GROUP);
+        return new UserInfo("system:bootstrap:" + id, List.copyOf(groups));
+    }
+
+    private static List<String> extraGroups(ObjectNode secret) {
+        String groups = data(secret, "auth-extra-groups");
+        return groups.isEmpty() ? List.of() : List.of(groups.split(",", -1));
     }
 
     private static String data(ObjectNode secret, String key) {

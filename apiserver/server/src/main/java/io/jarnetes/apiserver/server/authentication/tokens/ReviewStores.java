@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.authentication.tokens;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.authentication.Authentication;
 import io.jarnetes.apiserver.server.authentication.AuthenticationException;
+import io.jarnetes.apiserver.server.authentication.AuthenticationRequest;
 import io.jarnetes.apiserver.server.authentication.TokenAuthenticator;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.errors.ApiException;
@@ -70,6 +71,7 @@ public final class ReviewStores {
         @Override
         public ObjectNode create(
                 RequestContext context, String name, ObjectNode review, AdmissionHook admission) {
+            admission.mutate(review, null);
             admission.validate(review, null);
             Trees.child(review, "metadata")
                     .put(
@@ -86,6 +88,7 @@ public final class ReviewStores {
         @Override
         public ObjectNode create(
                 RequestContext context, String name, ObjectNode review, AdmissionHook admission) {
+            admission.mutate(review, null);
             String token = Trees.text(review, "spec", "token");
             if (token.isEmpty()) {
                 throw ApiException.badRequest(
@@ -96,12 +99,12 @@ public final class ReviewStores {
             ObjectNode status = Trees.object();
             try {
                 Optional<Authentication> found =
-                        tokens.authenticate(token, asked.isEmpty() ? own : asked);
+                        tokens.authenticate(
+                                AuthenticationRequest.bearerToken("Bearer " + token),
+                                asked.isEmpty() ? own : asked);
                 if (found.isPresent()) {
                     status.put("authenticated", true);
-                    status.set(
-                            "user",
-                            userInfo(found.get().user().withGroup(UserInfo.GROUP_AUTHENTICATED)));
+                    status.set("user", userInfo(found.get().user().authenticated()));
                     if (!found.get().audiences().isEmpty()) {
                         found.get().audiences().forEach(status.putArray("audiences")::add);
                     }

@@ -3,21 +3,26 @@ package io.jarnetes.apiserver.server.authentication.tokens;
 import io.jarnetes.apiserver.server.authentication.Authentication;
 import io.jarnetes.apiserver.server.authentication.TokenAuthenticator;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
+import io.jarnetes.text.SavedText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Static tokens ({@code --token-auth-file}): lines of {@code token,user,uid,"group1,group2"}. Read
  * once, as upstream does.
  */
 public final class TokenFile implements TokenAuthenticator {
+
+    /** A column of CSV, quoted or plain, and the comma after it. */
+    private static final Pattern COLUMN =
+            Pattern.compile("\\G\\s*+(?:\"((?:[^\"]++|\"\")*+)\"\\s*+|([^\",]*+))(,|$)");
 
     private final Map<String, UserInfo> users;
 
@@ -30,8 +35,9 @@ public final class TokenFile implements TokenAuthenticator {
      */
     public static TokenFile read(Path file) throws IOException {
         Map<String, UserInfo> users = new HashMap<>();
-        for (String line : Files.readAllLines(file, StandardCharsets.UTF_8)) {
-            List<String> columns = columns(line);
+        int number = 0;
+        for (String line : SavedText.read(file).lines().toList()) {
+            List<String> columns = columns(line, file + ", line " + ++number);
             if (line.isBlank() || columns.getFirst().isEmpty()) {
                 continue;
             }
@@ -41,7 +47,8 @@ public final class TokenFile implements TokenAuthenticator {
                                 + file
                                 + "' must have at least 3 columns (token, user name, user uid),"
                                 + " found "
-                                + columns.size());
+                                + columns.size()
+                                + (line.matches(".*[;\t].*") ? ": separate them with commas" : ""));
             }
             List<String> groups =
                     columns.size() < 4 || columns.get(3).isEmpty()
@@ -54,22 +61,19 @@ public final class TokenFile implements TokenAuthenticator {
         return new TokenFile(users);
     }
 
-    private static List<String> columns(String line) {
+    private static List<String> columns(String line, String where) throws IOException {
         List<String> columns = new ArrayList<>();
-        StringBuilder column = new StringBuilder();
-        boolean quoted = false;
-        for (char c : line.toCharArray()) {
-            if (c == '"') {
-                quoted = !quoted;
-            } else if (c == ',' && !quoted) {
-                columns.add(column.toString().strip());
-                column.setLength(0);
-            } else {
-                column.append(c);
+        Matcher column = COLUMN.matcher(line);
+        while (column.find()) {
+            String quoted = column.group(1);
+            columns.add(quoted == null ? column.group(2).strip() : quoted.replace("\"\"", "\""));
+            if (column.group(3).isEmpty()) {
+                return columns;
             }
         }
-        columns.add(column.toString().strip());
-        return columns;
+        throw new IOException(
+                where
+                        + ": extraneous or missing \": quote whole columns, and separate them with commas");
     }
 
     @Override

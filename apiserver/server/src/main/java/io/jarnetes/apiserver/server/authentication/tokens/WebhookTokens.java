@@ -5,15 +5,14 @@ import io.jarnetes.apiserver.server.authentication.AuthenticationException;
 import io.jarnetes.apiserver.server.authentication.TokenAuthenticator;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.webhook.KubeconfigServer;
-import io.jarnetes.apiserver.server.webhook.TimedCache;
+import io.jarnetes.base.FieldTypes;
+import io.jarnetes.base.TimedCache;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.Digests;
+import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -25,6 +24,18 @@ import tools.jackson.databind.node.ObjectNode;
 public final class WebhookTokens implements TokenAuthenticator, AutoCloseable {
 
     private static final String GROUP = "authentication.k8s.io/";
+
+    private static final FieldTypes RESPONSE =
+            new FieldTypes(
+                    """
+                    status.authenticated bool
+                    status.audiences strings
+                    status.error string
+                    status.user.username string
+                    status.user.uid string
+                    status.user.groups strings
+                    status.user.extra multimap
+                    """);
 
     private final KubeconfigServer server;
     private final String version;
@@ -49,7 +60,7 @@ public final class WebhookTokens implements TokenAuthenticator, AutoCloseable {
         List<String> wanted = audiences.isEmpty() ? own : audiences;
         // Results are remembered under a digest, so that tokens themselves aren't kept.
         return cache.get(
-                Digests.sha256Hex(token) + wanted,
+                Digests.sha256Hex(GoQuote.list(wanted) + token),
                 AuthenticationException.class,
                 () -> ask(token, wanted));
     }
@@ -64,13 +75,14 @@ public final class WebhookTokens implements TokenAuthenticator, AutoCloseable {
         review.putObject("status").putObject("user");
         JsonNode status;
         try {
-            status = server.post(review).path("status");
+            status = server.review(review, RESPONSE);
         } catch (IOException e) {
             throw new AuthenticationException(String.valueOf(e.getMessage()), e);
         }
         List<String> meant = Trees.texts(status, "audiences");
+        // A webhook that knows no audiences vouches only for this server's own.
         List<String> common =
-                meant.isEmpty() ? wanted : wanted.stream().filter(meant::contains).toList();
+                wanted.stream().filter((meant.isEmpty() ? own : meant)::contains).toList();
         if (common.isEmpty()) {
             return Optional.empty();
         }
@@ -81,22 +93,8 @@ public final class WebhookTokens implements TokenAuthenticator, AutoCloseable {
             }
             return Optional.empty();
         }
-        return Optional.of(new Authentication(user(status.path("user")), common));
-    }
-
-    private static UserInfo user(JsonNode user) {
-        Map<String, List<String>> extra = new LinkedHashMap<>();
-        user.path("extra")
-                .properties()
-                .forEach(each ->
-                        extra.put(
-                                each.getKey().toLowerCase(Locale.ROOT),
-                                Trees.texts(each.getValue())));
-        return new UserInfo(
-                Trees.text(user, "username"),
-                Trees.text(user, "uid"),
-                Trees.texts(user, "groups"),
-                extra);
+        return Optional.of(
+                new Authentication(UserInfo.of(status.path("user"), "username"), common));
     }
 
     @Override

@@ -5,9 +5,11 @@ import io.jarnetes.apiserver.server.authorization.Attributes;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
 import io.jarnetes.apiserver.server.authorization.Decision;
 import io.jarnetes.apiserver.server.authorization.Rules;
+import io.jarnetes.base.FieldTypes;
+import io.jarnetes.base.log.Log;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.SavedText;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +26,27 @@ public final class AbacPolicies implements Authorizer {
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
     private static final String VERSION = "abac.authorization.kubernetes.io/v1beta1";
     private static final String ALL = "*";
+
+    private static final FieldTypes FIELDS =
+            new FieldTypes(
+                    """
+                    spec.user string
+                    spec.group string
+                    spec.readonly bool
+                    spec.apiGroup string
+                    spec.resource string
+                    spec.namespace string
+                    spec.nonResourcePath string
+                    """);
+    private static final FieldTypes OLD_FIELDS =
+            new FieldTypes(
+                    """
+                    user string
+                    group string
+                    readonly bool
+                    resource string
+                    namespace string
+                    """);
 
     private final List<Policy> policies;
 
@@ -79,17 +102,17 @@ public final class AbacPolicies implements Authorizer {
      * @throws IOException when the file can't be read
      * @throws IllegalArgumentException naming the invalid line
      */
-    public static AbacPolicies read(Path file) throws IOException {
+    public static AbacPolicies read(Path file, Log log) throws IOException {
         List<Policy> policies = new ArrayList<>();
         int number = 0;
-        for (String line : Files.readAllLines(file)) {
+        for (String line : SavedText.read(file).lines().toList()) {
             number++;
             String text = line.strip();
             if (text.isEmpty() || text.startsWith("#")) {
                 continue;
             }
             try {
-                policies.add(policy(MAPPER.readTree(text)));
+                policies.add(policy(MAPPER.readTree(text), log.with("file", file, "line", number)));
             } catch (JacksonException | IllegalArgumentException e) {
                 String why =
                         e instanceof JacksonException json
@@ -110,17 +133,19 @@ public final class AbacPolicies implements Authorizer {
         return new AbacPolicies(policies);
     }
 
-    private static Policy policy(JsonNode tree) {
+    private static Policy policy(JsonNode tree, Log log) {
         if (!tree.isObject()) {
             throw new IllegalArgumentException("a policy must be a JSON object");
         }
         if (!tree.has("kind") && !tree.has("apiVersion")) {
+            OLD_FIELDS.checkLeniently(tree, log);
             return old(tree);
         }
         if (!Trees.text(tree, "apiVersion").equals(VERSION)
                 || !Trees.text(tree, "kind").equals("Policy")) {
             throw new IllegalArgumentException("expected kind Policy of " + VERSION);
         }
+        FIELDS.checkLeniently(tree, log);
         JsonNode spec = tree.path("spec");
         return policy(
                 Trees.text(spec, "user"),

@@ -35,7 +35,8 @@ final class AccessReview {
             put(resource, "resource", asked.resource(), full);
             put(resource, "subresource", asked.subresource(), full);
             put(resource, "name", asked.name(), full);
-            if (SELECTING.contains(asked.verb())) {
+            // In "impersonate-on:user-info:list", the last part counts.
+            if (SELECTING.contains(asked.verb().substring(asked.verb().lastIndexOf(':') + 1))) {
                 fields(resource, asked.fieldSelector());
                 labels(resource, asked.labelSelector());
             }

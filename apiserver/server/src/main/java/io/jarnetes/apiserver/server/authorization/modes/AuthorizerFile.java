@@ -6,6 +6,8 @@ import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.validation.NameRule;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.net.kubeconfig.KubeConfig;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -97,6 +100,29 @@ public record AuthorizerFile(List<Entry> authorizers) {
             throw new IllegalArgumentException(Aggregate.text(checker.errors));
         }
         return new AuthorizerFile(entries);
+    }
+
+    /**
+     * Checks whether a running server can change to another configuration.
+     *
+     * @throws IllegalArgumentException if it can't
+     */
+    public void checkSuccessor(AuthorizerFile next) {
+        if (!lastingTypes().equals(next.lastingTypes())) {
+            throw new IllegalArgumentException(
+                    "only webhooks can be changed while the server is running; the other authorizers must stay "
+                            + String.join(", ", lastingTypes()));
+        }
+        for (Entry each : next.authorizers) {
+            if (each.webhook != null) {
+                try {
+                    KubeConfig.load(Objects.requireNonNull(each.webhook.settings.kubeconfig()))
+                            .credentials();
+                } catch (IOException e) {
+                    throw new IllegalArgumentException(e.getMessage(), e);
+                }
+            }
+        }
     }
 
     public boolean has(String type) {

@@ -136,7 +136,7 @@ public final class MatchConditions {
         ExpressionException failure = null;
         for (Expression each : expressions) {
             try {
-                if (!Boolean.TRUE.equals(each.evaluate(name -> value, budget))) {
+                if (Boolean.FALSE.equals(each.evaluate(name -> value, budget))) {
                     return false;
                 }
             } catch (ExpressionException e) {

@@ -7,9 +7,12 @@ import io.jarnetes.apiserver.server.authorization.Decision;
 import io.jarnetes.apiserver.server.authorization.Rules;
 import io.jarnetes.apiserver.server.cel.ExpressionException;
 import io.jarnetes.apiserver.server.webhook.KubeconfigServer;
-import io.jarnetes.apiserver.server.webhook.TimedCache;
+import io.jarnetes.base.FieldTypes;
+import io.jarnetes.base.TimedCache;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.net.kubeconfig.KubeConfig;
+import io.jarnetes.text.Digests;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -20,13 +23,15 @@ import tools.jackson.databind.node.ObjectNode;
 /** Asks another server by a SubjectAccessReview, and remembers the answer. */
 final class WebhookAuthorizer implements Authorizer, AutoCloseable {
 
-    /**
-     * Answers to longer requests aren't remembered, because somebody could fill the memory with
-     * them.
-     */
-    private static final int MAX_KEPT_CHARACTERS = 10_000;
-
     private static final Duration BACKOFF = Duration.ofMillis(500);
+
+    private static final FieldTypes RESPONSE =
+            new FieldTypes(
+                    """
+                    status.allowed bool
+                    status.denied bool
+                    status.reason string
+                    """);
 
     private final String name;
     private final WebhookSettings settings;
@@ -44,7 +49,7 @@ final class WebhookAuthorizer implements Authorizer, AutoCloseable {
         this.conditions = webhook.conditions();
         this.server =
                 new KubeconfigServer(
-                        Objects.requireNonNull(settings.kubeconfig()),
+                        KubeConfig.load(Objects.requireNonNull(settings.kubeconfig()), log),
                         Objects.requireNonNullElse(settings.timeout(), Duration.ofSeconds(30)),
                         BACKOFF);
         this.cache = new TimedCache<>(this::lifetime, System::nanoTime);
@@ -66,32 +71,17 @@ final class WebhookAuthorizer implements Authorizer, AutoCloseable {
                 return Decision.noOpinion("");
             }
             ObjectNode spec = AccessReview.spec(asked, false);
-            return size(asked) < MAX_KEPT_CHARACTERS
-                    ? cache.get(spec.toString(), IOException.class, () -> ask(spec))
-                    : ask(spec);
+            // The key is a digest, so that long names can't fill the memory.
+            return cache.get(
+                    Digests.sha256Hex(spec.toString()), IOException.class, () -> ask(spec));
         } catch (IOException | ExpressionException e) {
             log.error("Failed to make webhook authorizer request", "name", name, "err", e);
-            return settings.failurePolicy().equals("Deny")
-                    ? Decision.deny("")
-                    : Decision.noOpinion("");
+            Decision fallback =
+                    settings.failurePolicy().equals("Deny")
+                            ? Decision.deny("")
+                            : Decision.noOpinion("");
+            return fallback.withError(String.valueOf(e.getMessage()));
         }
-    }
-
-    private static int size(Attributes asked) {
-        return List.of(
-                        asked.namespace(),
-                        asked.verb(),
-                        asked.apiGroup(),
-                        asked.apiVersion(),
-                        asked.resource(),
-                        asked.subresource(),
-                        asked.name(),
-                        asked.path(),
-                        asked.fieldSelector(),
-                        asked.labelSelector())
-                .stream()
-                .mapToInt(String::length)
-                .sum();
     }
 
     private Decision ask(ObjectNode spec) throws IOException {
@@ -107,17 +97,12 @@ final class WebhookAuthorizer implements Authorizer, AutoCloseable {
         }
         review.set("spec", sent);
         review.putObject("status").put("allowed", false);
-        JsonNode status = server.post(review).path("status");
+        JsonNode status = server.review(review, RESPONSE);
         String reason = Trees.text(status, "reason");
         boolean allowed = Trees.flag(status, "allowed");
         if (Trees.flag(status, "denied")) {
-            if (allowed) {
-                log.error(
-                        "webhook subject access review returned both allow and deny response",
-                        "name",
-                        name);
-            }
-            return Decision.deny(reason);
+            String both = "webhook subject access review returned both allow and deny response";
+            return Decision.deny(reason).withError(allowed ? both : "");
         }
         return allowed ? Decision.allow(reason) : Decision.noOpinion(reason);
     }

@@ -172,9 +172,18 @@ public final class AuthorizerFunctions {
                         STRING,
                         a -> ((Answer) a[0]).decision().reason(),
                         DECISION_TYPE)
-                // Our authorizers answer from caches, which can't fail.
-                .member("errored", "decision_errored", BOOL, a -> false, DECISION_TYPE)
-                .member("error", "decision_error", STRING, a -> "", DECISION_TYPE);
+                .member(
+                        "errored",
+                        "decision_errored",
+                        BOOL,
+                        a -> ((Answer) a[0]).decision().failed(),
+                        DECISION_TYPE)
+                .member(
+                        "error",
+                        "decision_error",
+                        STRING,
+                        a -> ((Answer) a[0]).decision().error(),
+                        DECISION_TYPE);
     }
 
     private static String filled(String what, String text) throws EvaluationException {

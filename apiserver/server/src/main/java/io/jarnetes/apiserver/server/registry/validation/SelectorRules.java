@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.registry.validation;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.Trees;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /** The rules of {@code metav1.LabelSelector}. */
@@ -16,38 +17,37 @@ public final class SelectorRules {
         int i = 0;
         for (JsonNode each : selector.path("matchExpressions")) {
             String at = path + ".matchExpressions[" + i++ + "]";
-            JsonNode values = each.path("values");
-            switch (each.path("operator").asString("")) {
-                case "In", "NotIn" -> {
-                    if (values.isEmpty()) {
-                        errors.required(
-                                at + ".values",
-                                "must be specified when `operator` is 'In' or 'NotIn'");
-                    }
-                }
-                case "Exists", "DoesNotExist" -> {
-                    if (!values.isEmpty()) {
-                        errors.forbidden(
-                                at + ".values",
-                                "may not be specified when `operator` is 'Exists' or"
-                                        + " 'DoesNotExist'");
-                    }
-                }
-                default ->
-                        errors.invalid(
-                                at + ".operator",
-                                each.path("operator").asString(""),
-                                "not a valid selector operator");
+            String operator = Trees.text(each, "operator");
+            if (!Set.of("In", "NotIn", "Exists", "DoesNotExist").contains(operator)) {
+                errors.invalid(at + ".operator", operator, "not a valid selector operator");
             }
-            String key = each.path("key").asString("");
-            errors.invalid(at + ".key", key, NameRules.qualifiedName(key));
-            int j = 0;
-            for (JsonNode value : values) {
-                errors.invalid(
-                        at + ".values[" + j++ + "]",
-                        value,
-                        NameRules.labelValue(value.asString("")));
-            }
+            valueCount(each, at, errors);
+            keyAndValues(each, at, errors);
+        }
+    }
+
+    /** Checks that a requirement has values exactly if its operator needs some. */
+    public static void valueCount(JsonNode requirement, String path, FieldErrors errors) {
+        String operator = Trees.text(requirement, "operator");
+        boolean none = requirement.path("values").isEmpty();
+        if (none && Set.of("In", "NotIn").contains(operator)) {
+            errors.required(
+                    path + ".values", "must be specified when `operator` is 'In' or 'NotIn'");
+        }
+        if (!none && Set.of("Exists", "DoesNotExist").contains(operator)) {
+            errors.forbidden(
+                    path + ".values",
+                    "may not be specified when `operator` is 'Exists' or 'DoesNotExist'");
+        }
+    }
+
+    /** Checks that a requirement's key and values could be those of a label. */
+    public static void keyAndValues(JsonNode requirement, String path, FieldErrors errors) {
+        String key = Trees.text(requirement, "key");
+        errors.invalid(path + ".key", key, NameRules.qualifiedName(key));
+        int i = 0;
+        for (String value : Trees.texts(requirement, "values")) {
+            errors.invalid(path + ".values[" + i++ + "]", value, NameRules.labelValue(value));
         }
     }
 

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The expected errors are kube-apiserver's, word for word where it has them. */
 class AuthenticationFileTest {
@@ -105,5 +107,18 @@ class AuthenticationFileTest {
                                                 .getBytes(StandardCharsets.UTF_8),
                                         List.of())))
                 .isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a_b/c, RFC 1123 subdomain",
+        "a.b/c d, Invalid path",
+        "a.b/C, must be lowercase",
+        "x.k8s.io/c, reserved for Kubernetes",
+        "c, domain-prefixed path"
+    })
+    void keysOfExtraAreRestricted(String key, String message) {
+        assertThat(jwt(ISSUER + ", claimMappings: {extra: [{key: " + key + "}]}"))
+                .contains(message);
     }
 }

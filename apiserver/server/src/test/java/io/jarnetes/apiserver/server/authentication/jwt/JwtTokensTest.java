@@ -2,14 +2,19 @@ package io.jarnetes.apiserver.server.authentication.jwt;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
 import io.jarnetes.apiserver.server.authentication.AuthenticationException;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
+import io.jarnetes.net.client.UrlClient;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -101,8 +106,7 @@ class JwtTokensTest {
         String claims = "\"sub\":\"ann\",\"id\":\"7\",\"hd\":\"example.com\"," + names;
         issuer.groups(issuer.token(TIMES + ",\"groups\":[\"a\",\"b\"]"));
         assertThat(ask(PLAIN, claims + "," + place)).isEqualTo("o:ann/7[g:a, g:b]{}");
-        assertThat(ask(PLAIN, claims))
-                .isEqualTo("oidc: could not expand distributed claims: oidc: no claim sources");
+        assertThat(ask(PLAIN, claims)).isEqualTo("oidc: verify token: oidc: source does not exist");
         issuer.groups(issuer.token("\"aud\":\"y\",\"exp\":9999999999"));
         assertThat(ask(PLAIN, claims + "," + place))
                 .isEqualTo(
@@ -204,6 +208,7 @@ class JwtTokensTest {
         try (JwtTokens tokens =
                 new JwtTokens(file::get, JwtTokens.ALGORITHMS, Clock.fixed(NOW, ZoneOffset.UTC))) {
             assertThat(ask(tokens, issuer.token(claims))).startsWith("o:ann");
+            issuer.close();
             file.set(file(PLAIN.replace("o:", "p:")));
             assertThat(ask(tokens, issuer.token(claims))).startsWith("p:ann");
         }
@@ -244,5 +249,82 @@ class JwtTokensTest {
                     .startsWith("oidc: authenticator not initialized: Get \"https://127.0.0.1:")
                     .contains("connection refused");
         }
+    }
+
+    @Test
+    void claimsAreReadAsGoReadsThem() {
+        String cases =
+                """
+                "exp":1767225700.5 | ann/
+                "exp":"1767225700" | ann/
+                "exp":1.8e9 | ann/
+                "exp":9000000000000000000 | ann/
+                "exp":1e400 | exp must be a number
+                "exp":null | exp must be a number
+                "nbf":null | ann/
+                "nbf":1767225660 | ann/
+                "nbf":1767225661 | before the nbf
+                "nbf":"1767229999" | before the nbf
+                "NBF":1767229999.5 | before the nbf
+                "nbf":true | nbf must be a number
+                "iat":"today" | iat must be a number
+                "aud":["kube",1] | aud must be a string or a list
+                "sub":7 | sub must be a string
+                "a.b":"" | empty username via CEL expression is not allowed
+                "a.b":7 | must return a string
+                "groups":["a",1] | parse groups claim
+                "_claim_names":{"x":""} | failed to obtain source
+                "iss":"https://other" | nobody
+                """;
+        try (JwtTokens tokens =
+                tokens(
+                        file(
+                                "claimMappings: {username: {expression: claims.a__dot__b}, groups: {claim: groups, prefix: ''}}"))) {
+            cases.lines()
+                    .map(line -> line.split(" \\| "))
+                    .forEach(each ->
+                            assertThat(
+                                            ask(
+                                                    tokens,
+                                                    issuer.token(
+                                                            TIMES + ",\"a.b\":\"ann\"," + each[0])))
+                                    .as(each[0])
+                                    .contains(each[1]));
+            assertThat(ask(tokens, issuer.token("\"aud\":\"kube\""))).contains("token is expired");
+        }
+    }
+
+    @Test
+    void onlyTheExactTokenWithoutExtensionsIsValid() {
+        String claims = TIMES + ",\"sub\":\"ann\",\"id\":\"7\",\"hd\":\"example.com\"";
+        try (JwtTokens tokens = tokens(file(PLAIN))) {
+            for (String stray : List.of("!", "==", ".x")) {
+                assertThat(ask(tokens, issuer.token(claims) + stray)).isEqualTo("nobody");
+            }
+            JWSHeader.Builder header =
+                    new JWSHeader.Builder(JWSAlgorithm.ES256).criticalParams(Set.of("x"));
+            assertThat(ask(tokens, issuer.token(header, claims))).contains("failed to verify");
+        }
+    }
+
+    @Test
+    void aReloadNeedsNewIssuersToRespondAndTheSameAnonymousPaths() {
+        AuthenticationFile none = new AuthenticationFile(List.of(), null);
+        none.checkSuccessor(file(PLAIN));
+        JwtSettings.Issuer renamed =
+                file(PLAIN).issuers().getFirst().settings().issuer().at(issuer.url() + "/");
+        try (UrlClient fetcher = IssuerKeys.fetcher(renamed)) {
+            assertThatThrownBy(new IssuerKeys(renamed, fetcher)::discover)
+                    .hasMessageContaining("issuer did not match");
+        }
+        issuer.close();
+        file(PLAIN).checkSuccessor(file(PLAIN));
+        assertThatThrownBy(() -> none.checkSuccessor(file(PLAIN)))
+                .hasMessageContaining("is not healthy");
+        AuthenticationFile open =
+                new AuthenticationFile(
+                        List.of(), new AuthenticationFile.Anonymous(true, List.of()));
+        assertThatThrownBy(() -> none.checkSuccessor(open))
+                .hasMessage("anonymous: Forbidden: changed from initial configuration file");
     }
 }

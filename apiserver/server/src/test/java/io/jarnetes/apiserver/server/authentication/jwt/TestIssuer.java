@@ -8,10 +8,12 @@ import com.nimbusds.jose.Payload;
 import com.nimbusds.jose.crypto.ECDSASigner;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
-import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import io.jarnetes.apiserver.server.webhook.LoopbackServer;
 import io.jarnetes.apiserver.server.webhook.LoopbackServer.Answer;
+import io.jarnetes.kubemodel.Json;
+import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
 
 /** An OpenID Connect issuer on loopback that signs any claims. */
 public final class TestIssuer implements AutoCloseable {
@@ -29,14 +31,21 @@ public final class TestIssuer implements AutoCloseable {
                                             200,
                                             "{\"issuer\":\"%s\",\"jwks_uri\":\"%s/keys\"}"
                                                     .formatted(url(), url()));
-                            case "/keys" ->
-                                    new Answer(200, new JWKSet(key.toPublicJWK()).toString());
+                            case "/keys" -> new Answer(200, keys());
                             case "/groups" ->
                                     question.authorization().equals("Bearer access")
                                             ? new Answer(200, groups)
                                             : new Answer(401, "");
                             default -> new Answer(404, "");
                         });
+    }
+
+    /** Real issuers publish keys that we can't use, and fields that contradict each other. */
+    private String keys() {
+        ObjectNode own = Json.parse(key.toPublicJWK().toString()).put("use", "");
+        own.putArray("key_ops").add("encrypt").add("other");
+        return Json.of("keys", List.of(Json.of("kty", "RSA"), Json.of("kty", "OKP"), own))
+                .toString();
     }
 
     private static ECKey key(String id) {
@@ -73,11 +82,12 @@ public final class TestIssuer implements AutoCloseable {
 
     /** A signed token with these claims and the issuer's name. */
     public String token(String claims) {
+        return token(new JWSHeader.Builder(JWSAlgorithm.ES256), claims);
+    }
+
+    String token(JWSHeader.Builder header, String claims) {
         String payload = "{\"iss\":\"" + url() + "\"," + claims + "}";
-        JWSObject token =
-                new JWSObject(
-                        new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(key.getKeyID()).build(),
-                        new Payload(payload));
+        JWSObject token = new JWSObject(header.keyID(key.getKeyID()).build(), new Payload(payload));
         try {
             token.sign(new ECDSASigner(key));
         } catch (JOSEException e) {

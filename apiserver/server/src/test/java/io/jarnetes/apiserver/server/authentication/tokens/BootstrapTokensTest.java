@@ -11,6 +11,9 @@ import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
 
 class BootstrapTokensTest {
 
@@ -33,7 +36,7 @@ class BootstrapTokensTest {
                         + "'token-secret':'%s','usage-bootstrap-authentication':'%s',"
                                 .formatted(data("0123456789abcdef"), data("true"))
                         + "'expiration':'%s','auth-extra-groups':'%s'}}"
-                                .formatted(data(expiration), data("system:bootstrappers:w,other")));
+                                .formatted(data(expiration), data("system:bootstrappers:w")));
     }
 
     @Test
@@ -52,5 +55,26 @@ class BootstrapTokensTest {
         secret("2026-01-02T00:00:00Z");
         assertThat(tokens.authenticate("abcdef.0123456789abcdee", List.of())).isEmpty();
         assertThat(tokens.authenticate("nonsense", List.of())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    /data | auth-extra-groups | system:bootstrappers:w,system:masters
+                    /data | auth-extra-groups | system:bootstrappers:w,
+                    /data | token-id | fedcba
+                    /data | usage-bootstrap-authentication | True
+                    /data | expiration | 2030-01-01t00:00:00z
+                    /metadata | deletionTimestamp | 2030-01-01T00:00:00Z
+                    '' | type | Opaque
+                    """)
+    void oneWrongFieldSpoilsTheSecret(String parent, String field, String value) {
+        secret("");
+        assertThat(tokens.authenticate("abcdef.0123456789abcdef", List.of())).isPresent();
+        ObjectNode stored = listers.list("", "secrets", "").getFirst();
+        ((ObjectNode) stored.at(parent)).put(field, parent.equals("/data") ? data(value) : value);
+        assertThat(tokens.authenticate("abcdef.0123456789abcdef", List.of())).isEmpty();
     }
 }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.authorization.Attributes;
+import io.jarnetes.base.log.Log;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,7 +38,9 @@ class AbacPoliciesTest {
                                                 "\"group\":\"ops\",\"namespace\":\"a\",\"resource\":\"pods\",\"readonly\":true")
                                         + LINE.formatted(
                                                 "\"user\":\"*\",\"nonResourcePath\":\"/version*\"")
-                                        + "{\"user\":\"old\"}\n"));
+                                        + "{\"user\":\"old\"}\n",
+                                StandardCharsets.UTF_16),
+                        Log.none());
     }
 
     private boolean may(String user, String group, String verb, String resource, String namespace) {
@@ -78,11 +82,19 @@ class AbacPoliciesTest {
     @Test
     void errorsNameTheLine() throws IOException {
         Path file = Files.writeString(dir.resolve("wrong"), "{\"user\":\"a\"}\n{\"kind\":\"Pod\"}");
-        assertThatThrownBy(() -> AbacPolicies.read(file))
+        assertThatThrownBy(() -> AbacPolicies.read(file, Log.none()))
                 .hasMessage(
                         "error reading policy file "
                                 + file
                                 + ", line 2: {\"kind\":\"Pod\"}: expected kind Policy of"
                                 + " abac.authorization.kubernetes.io/v1beta1");
+    }
+
+    @Test
+    void aQuotedReadonlyIsNotTakenForFalse() throws IOException {
+        Path file =
+                Files.writeString(dir.resolve("quoted"), LINE.formatted("\"readonly\":\"true\""));
+        assertThatThrownBy(() -> AbacPolicies.read(file, Log.none()))
+                .hasMessageEndingWith("spec.readonly must be true or false");
     }
 }

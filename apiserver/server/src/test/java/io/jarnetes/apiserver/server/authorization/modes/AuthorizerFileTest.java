@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.authorization.modes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
@@ -91,5 +92,12 @@ class AuthorizerFileTest {
                 .extracting(AuthorizerFile.Entry::name)
                 .containsExactly("a", "node", "b");
         assertThat(parsed.lastingTypes()).containsExactly("Node");
+    }
+
+    @Test
+    void aReloadChangesOnlyWebhooks() {
+        AuthorizerFile rbac = parse("[{type: RBAC, name: a}]");
+        assertThatThrownBy(() -> rbac.checkSuccessor(parse("[{type: AlwaysAllow, name: a}]")))
+                .hasMessageEndingWith("must stay RBAC");
     }
 }

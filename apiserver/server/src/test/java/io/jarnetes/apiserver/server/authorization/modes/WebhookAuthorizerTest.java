@@ -128,8 +128,17 @@ class WebhookAuthorizerTest {
         answer = new Answer(400, "");
         try (WebhookAuthorizer closed = authorizer("v1", "Deny", Duration.ofMinutes(1));
                 WebhookAuthorizer open = authorizer("v1", "NoOpinion", Duration.ofMinutes(1))) {
-            assertThat(closed.authorize(asks("ann", "p"))).isEqualTo(Decision.deny(""));
-            assertThat(open.authorize(asks("ann", "p"))).isEqualTo(Decision.noOpinion(""));
+            String why = "the server rejected our request for an unknown reason";
+            assertThat(closed.authorize(asks("ann", "p")))
+                    .isEqualTo(Decision.deny("").withError(why));
+            assertThat(open.authorize(asks("ann", "p")))
+                    .isEqualTo(Decision.noOpinion("").withError(why));
+            answer = new Answer(200, "{\"status\":{\"allowed\":true,\"denied\":\"true\"}}");
+            assertThat(closed.authorize(asks("ann", "p")).error())
+                    .endsWith("status.denied must be true or false");
+            answer = new Answer(200, "{\"kind\":\"Pod\",\"status\":{\"allowed\":true}}");
+            assertThat(closed.authorize(asks("ann", "p")).error())
+                    .endsWith("kind must be SubjectAccessReview, not Pod");
             answer = new Answer(200, "{\"status\":{\"allowed\":true}}");
             assertThat(closed.authorize(asks("ann", "p")).allowed()).isTrue();
         }
@@ -157,7 +166,8 @@ class WebhookAuthorizerTest {
         }
         try (WebhookAuthorizer authorizer =
                 authorizer("v1", "Deny", Duration.ZERO, "request.extra['none'][0] == 'x'")) {
-            assertThat(authorizer.authorize(asks("ann", "p"))).isEqualTo(Decision.deny(""));
+            assertThat(authorizer.authorize(asks("ann", "p")))
+                    .isEqualTo(Decision.deny("").withError("no such key: none"));
         }
     }
 }

@@ -1,15 +1,15 @@
-package io.jarnetes.apiserver.server.reviews;
+package io.jarnetes.apiserver.server.webhook;
 
 import io.jarnetes.text.GoQuote;
 
 /** Client-go's message for an error response that isn't a {@code Status}. */
-final class ServerErrors {
+public final class ServerErrors {
 
     private static final int SERVER_ERROR = 500;
 
     private ServerErrors() {}
 
-    static String text(int code, String body) {
+    public static String text(int code, String body) {
         return switch (code) {
             case 400 -> "the server rejected our request for an unknown reason";
             case 401 -> "the server has asked for the client to provide credentials";

@@ -1,4 +1,4 @@
-package io.jarnetes.apiserver.server.webhook;
+package io.jarnetes.base;
 
 import java.time.Duration;
 import java.util.HashMap;
