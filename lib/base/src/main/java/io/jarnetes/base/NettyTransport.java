@@ -1,11 +1,13 @@
 package io.jarnetes.base;
 
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollDomainSocketChannel;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerDomainSocketChannel;
 import io.netty.channel.epoll.EpollServerSocketChannel;
@@ -13,6 +15,7 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioChannelOption;
+import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
@@ -39,6 +42,11 @@ public final class NettyTransport {
     /** The class of outgoing TCP connections on these loops. */
     public static Class<? extends SocketChannel> clientChannel(EventLoopGroup loops) {
         return isEpoll(loops) ? EpollSocketChannel.class : NioSocketChannel.class;
+    }
+
+    /** The class of outgoing connections to Unix domain sockets on these loops. */
+    public static Class<? extends Channel> unixClientChannel(EventLoopGroup loops) {
+        return isEpoll(loops) ? EpollDomainSocketChannel.class : NioDomainSocketChannel.class;
     }
 
     /** The address of a Unix domain socket. Each transport has its own class for that. */

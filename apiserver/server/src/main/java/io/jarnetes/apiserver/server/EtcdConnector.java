@@ -9,6 +9,8 @@ import io.jarnetes.text.pem.Pem;
 import io.netty.handler.ssl.SslContext;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Opens connections to etcd. */
@@ -27,7 +29,11 @@ interface EtcdConnector {
         Path authorities = etcd.authorities();
         Path certificate = etcd.certificate();
         Path key = etcd.key();
-        boolean secure = etcd.endpoints().stream().anyMatch(url -> url.startsWith("https:"));
+        boolean given = authorities != null || certificate != null || key != null;
+        boolean secure =
+                etcd.endpoints().stream()
+                        .map(endpoint -> EtcdConnection.url(endpoint, given).getScheme())
+                        .anyMatch(List.of("https", "unixs")::contains);
         if (!secure) {
             // The file isn't used, but upstream refuses to start if it can't be read.
             if (authorities != null) {
@@ -35,23 +41,19 @@ interface EtcdConnector {
             }
             return null;
         }
-        if (authorities == null) {
-            throw new IllegalArgumentException(
-                    "--etcd-cafile is needed for https endpoints of --etcd-servers");
-        }
-        if (certificate == null || key == null) {
-            return Tls.following(
-                    new Followed<>(
-                            List.of(authorities),
-                            () -> Tls.client(null, Pem.certificates(authorities), "h2")));
-        }
+        List<Path> files =
+                Stream.of(authorities, certificate, key).filter(Objects::nonNull).toList();
         return Tls.following(
                 new Followed<>(
-                        List.of(authorities, certificate, key),
+                        files,
                         () ->
                                 Tls.client(
-                                        Tls.Identity.read(certificate, key),
-                                        Pem.certificates(authorities),
+                                        certificate == null || key == null
+                                                ? null
+                                                : Tls.Identity.read(certificate, key),
+                                        authorities == null
+                                                ? Tls.systemAuthorities()
+                                                : Pem.certificates(authorities),
                                         "h2")));
     }
 }

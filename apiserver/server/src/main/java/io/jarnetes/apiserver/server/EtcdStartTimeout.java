@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server;
 
+import io.jarnetes.apiserver.server.storage.etcd.EtcdConnection;
 import io.jarnetes.base.Watchdog;
 import io.jarnetes.net.Urls;
 import io.jarnetes.net.dial.SocketDialer;
@@ -59,8 +60,12 @@ final class EtcdStartTimeout {
 
     private static boolean listens(String endpoint) {
         try {
-            URI url = URI.create(endpoint.contains("://") ? endpoint : "http://" + endpoint);
-            SocketDialer.tcp(Urls.host(url), Urls.port(url), DIAL_LIMIT).close();
+            URI url = EtcdConnection.url(endpoint, false);
+            if (url.getScheme().startsWith("unix")) {
+                SocketDialer.unix(url.getPath()).close();
+            } else {
+                SocketDialer.tcp(Urls.host(url), Urls.portOrDefault(url), DIAL_LIMIT).close();
+            }
             return true;
         } catch (IOException | IllegalArgumentException e) {
             return false;

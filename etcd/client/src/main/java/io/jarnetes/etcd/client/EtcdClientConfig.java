@@ -1,7 +1,9 @@
 package io.jarnetes.etcd.client;
 
+import io.jarnetes.etcd.rpc.wire.Target;
 import io.netty.handler.ssl.SslContext;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How to reach a cluster.
  *
- * @param endpoints client URLs of the members, {@code http://} or {@code https://}; at least one
+ * @param endpoints client URLs of the members, with http, https, unix or unixs; at least one
  * @param tls trust and client certificate, needed for {@code https://} endpoints; see {@link
  *     ClientTls}
  * @param requestTimeout the deadline of a unary call
@@ -39,6 +41,21 @@ public record EtcdClientConfig(
         return new EtcdClientConfig(endpoints, tls, Duration.ofSeconds(10), Duration.ofSeconds(30));
     }
 
+    /**
+     * The URL of an endpoint in any form that Go's client takes, such as {@code HOST:PORT}.
+     *
+     * @param tlsGiven whether a flag about TLS was given, which decides where the form doesn't
+     */
+    public static URI url(String endpoint, boolean tlsGiven) {
+        Target target = Target.parse(endpoint);
+        String scheme = (target.unix() ? "unix" : "http") + (target.isSecure(tlsGiven) ? "s" : "");
+        if (target.unix()) {
+            return URI.create(scheme + "://" + Path.of(target.address()).toUri().getRawPath());
+        }
+        return URI.create(
+                target.address().contains("://") ? endpoint : scheme + "://" + target.address());
+    }
+
     public EtcdClientConfig withRequestTimeout(Duration timeout) {
         return new EtcdClientConfig(endpoints, tls, timeout, keepAlive);
     }
@@ -48,21 +65,23 @@ public record EtcdClientConfig(
     }
 
     private static void checkEndpoint(URI endpoint, @Nullable SslContext tls) {
-        if (endpoint.getHost() == null) {
+        if (endpoint.isOpaque()) {
             throw new IllegalArgumentException(
                     "endpoint " + endpoint + " has no host: write it as http://HOST:PORT");
         }
         switch (String.valueOf(endpoint.getScheme())) {
-            case "http" -> {}
-            case "https" -> {
+            case "http", "unix" -> {}
+            case "https", "unixs" -> {
                 if (tls == null) {
                     throw new IllegalArgumentException(
-                            "endpoint " + endpoint + " is https, but no TLS context was given");
+                            "endpoint " + endpoint + " needs TLS, but no TLS context was given");
                 }
             }
             default ->
                     throw new IllegalArgumentException(
-                            "endpoint " + endpoint + " is neither http:// nor https://");
+                            "endpoint "
+                                    + endpoint
+                                    + " has an unknown scheme: use http, https, unix or unixs");
         }
     }
 }

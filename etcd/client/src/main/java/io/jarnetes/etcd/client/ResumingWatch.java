@@ -9,6 +9,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.WatchGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchProgressRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchResponse;
+import io.jarnetes.etcd.rpc.wire.WatchPosition;
 import io.netty.channel.EventLoop;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One watch, which may need several streams one after the other.
  *
- * <p>Invariant: {@code nextRevision} is one more than the last completely delivered revision; a new
+ * <p>Invariant: {@code position} is one more than the last completely delivered revision; a new
  * stream starts there. All state belongs to {@code loop}, and calls from other threads are passed
  * on to it.
  */
@@ -32,7 +33,7 @@ final class ResumingWatch implements WatchClient.Watch {
     private final WatchListener listener;
     private final EventLoop loop;
     private final List<Event> fragments = new ArrayList<>();
-    private long nextRevision;
+    private final WatchPosition position;
     private int failures;
     private boolean closed;
     private boolean progressWanted;
@@ -43,7 +44,7 @@ final class ResumingWatch implements WatchClient.Watch {
         this.options = options;
         this.listener = listener;
         this.loop = calls.endpoints().loop();
-        this.nextRevision = options.startRevision();
+        this.position = new WatchPosition(options.startRevision());
     }
 
     void start() {
@@ -111,9 +112,7 @@ final class ResumingWatch implements WatchClient.Watch {
 
     private void created(WatchResponse response) {
         long revision = response.getHeader().getRevision();
-        if (nextRevision == 0) {
-            nextRevision = revision + 1;
-        }
+        position.created(revision);
         listener.onCreated(revision);
         Stream current = stream;
         if (current != null) {
@@ -154,12 +153,12 @@ final class ResumingWatch implements WatchClient.Watch {
         }
         List<Event> whole = List.copyOf(fragments);
         fragments.clear();
-        nextRevision = whole.getLast().kv().modRevision() + 1;
+        position.delivered(whole.getLast().kv().modRevision());
         listener.onEvents(response.getHeader().getRevision(), whole);
     }
 
     private void progress(long revision) {
-        nextRevision = Math.max(nextRevision, revision + 1);
+        position.delivered(revision);
         listener.onProgress(revision);
     }
 
@@ -184,7 +183,7 @@ final class ResumingWatch implements WatchClient.Watch {
                 WatchCreateRequest.newBuilder()
                         .setKey(Wire.bytes(options.key()))
                         .setRangeEnd(Wire.bytes(options.end()))
-                        .setStartRevision(nextRevision)
+                        .setStartRevision(position.next())
                         .setPrevKv(options.prevKv())
                         .setProgressNotify(options.progressNotify())
                         .setFragment(true);

@@ -1,26 +1,41 @@
 package io.jarnetes.etcd.client.grpc;
 
 import io.grpc.Status;
+import io.jarnetes.net.Urls;
 import io.netty.handler.codec.DecoderException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where a member serves.
  *
  * @param host a name or an IP address, without brackets
  * @param authority the host and the port, as in a URL
+ * @param socket the file of a Unix domain socket; null for TCP
  */
-public record Address(boolean secure, String host, int port, String authority) {
-    private static final int HTTP_PORT = 80;
-    private static final int HTTPS_PORT = 443;
+public record Address(
+        boolean secure, String host, int port, String authority, @Nullable Path socket) {
+    public Address(boolean secure, String host, int port, String authority) {
+        this(secure, host, port, authority, null);
+    }
 
     static Address of(URI url) {
-        boolean secure = "https".equals(url.getScheme());
-        int port = url.getPort() >= 0 ? url.getPort() : secure ? HTTPS_PORT : HTTP_PORT;
-        String host = url.getHost();
-        String bare = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
-        return new Address(secure, bare, port, host + ":" + port);
+        if (url.getScheme().startsWith("unix")) {
+            // Like Go's client, expect the file's name in the member's certificate.
+            Path socket = Path.of(url.getPath());
+            String name = String.valueOf(socket.getFileName());
+            return new Address(
+                    url.getScheme().equals("unixs"),
+                    name.replaceFirst(":\\d+$", ""),
+                    0,
+                    name,
+                    socket);
+        }
+        String host = Urls.host(url);
+        int port = Urls.portOrDefault(url);
+        return new Address(Urls.isHttps(url), host, port, Urls.hostPort(host, port));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.jarnetes.etcd.client.grpc;
 
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.net.dial.ChannelDialer;
+import io.jarnetes.net.dial.UnixDialer;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.group.ChannelGroup;
@@ -10,10 +11,12 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Opens the connections of one client, and closes them all at its end. */
 final class Dialer {
@@ -42,11 +45,7 @@ final class Dialer {
     private void connect(Address member, Promise<MemberConnection> result) {
         Promise<MemberConnection> greeted = loop.newPromise();
         CompletableFuture<Channel> connected =
-                new ChannelDialer(loop, Duration.ofSeconds(TIMEOUT_SECONDS))
-                        .dial(
-                                member.host(),
-                                member.port(),
-                                channel -> setUp(channel, member, greeted));
+                open(member, channel -> setUp(channel, member, greeted));
         connected.whenComplete((channel, failure) -> {
             // If the loop has ended, nobody waits, and Netty would log that it can't call
             // listeners.
@@ -76,6 +75,14 @@ final class Dialer {
                 result.setFailure(done.cause());
             }
         });
+    }
+
+    private CompletableFuture<Channel> open(Address member, Consumer<Channel> setUp) {
+        Path socket = member.socket();
+        return socket != null
+                ? UnixDialer.dial(loop, socket, setUp)
+                : new ChannelDialer(loop, Duration.ofSeconds(TIMEOUT_SECONDS))
+                        .dial(member.host(), member.port(), setUp);
     }
 
     private void setUp(Channel channel, Address member, Promise<MemberConnection> greeted) {

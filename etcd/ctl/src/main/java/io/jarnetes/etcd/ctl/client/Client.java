@@ -118,7 +118,9 @@ public final class Client implements AutoCloseable {
                 checkSize(bytes.length);
                 return attempt(connection, method, bytes, deadline);
             } catch (RpcException e) {
-                log.failed(target, connection, method.path(), attempt, e);
+                if (!e.isUnseen()) {
+                    log.failed(target, connection, method.path(), attempt, e);
+                }
                 if (attempt + 1 >= MAX_ATTEMPTS || !again(method, e, deadline)) {
                     throw ClientException.of(e);
                 }
@@ -183,7 +185,7 @@ public final class Client implements AutoCloseable {
             login(deadline);
             return true;
         }
-        return failure.code() == Code.UNAVAILABLE && method.repeatable();
+        return failure.code() == Code.UNAVAILABLE && (method.repeatable() || failure.isUnseen());
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.ctl.client;
 
+import io.jarnetes.etcd.rpc.wire.Target;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,38 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param unix whether {@code address} is a path
  * @param security whether TLS is used
  */
-record Endpoint(String text, String address, boolean unix, Security security) {
+record Endpoint(String text, String address, boolean unix, Target.Security security) {
     private static final String DIALING = "transport: Error while dialing: dial tcp: ";
 
-    /** Whether TLS is used. */
-    enum Security {
-        REQUIRED,
-        /** TLS is used only if a flag about TLS was given. */
-        OPTIONAL,
-        NONE
-    }
-
     static Endpoint parse(String text) {
-        int colon = text.indexOf(':');
-        String scheme = colon < 0 ? "" : text.substring(0, colon);
-        if (scheme.equals("unix") || scheme.equals("unixs")) {
-            String path = text.substring(colon + 1);
-            return new Endpoint(
-                    text,
-                    path.startsWith("//") ? path.substring(2) : path,
-                    true,
-                    scheme.equals("unixs") ? Security.REQUIRED : Security.OPTIONAL);
-        }
-        if (scheme.equals("http") || scheme.equals("https")) {
-            String rest = text.substring(colon + 1).replaceFirst("^//", "");
-            int slash = rest.indexOf('/');
-            return new Endpoint(
-                    text,
-                    slash < 0 ? rest : rest.substring(0, slash),
-                    false,
-                    scheme.equals("https") ? Security.REQUIRED : Security.NONE);
-        }
-        return new Endpoint(text, text, false, Security.OPTIONAL);
+        Target target = Target.parse(text);
+        return new Endpoint(text, target.address(), target.unix(), target.security());
     }
 
     /** The server's name in requests. */

@@ -9,6 +9,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.WatchProgressRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchResponse;
 import io.jarnetes.etcd.rpc.wire.Code;
+import io.jarnetes.etcd.rpc.wire.WatchPosition;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ public final class Watch implements AutoCloseable {
 
     private final Client client;
     private final WatchCreateRequest request;
-    private long nextRevision;
+    private final WatchPosition position;
     private volatile @Nullable BlockingCall call;
     private volatile boolean closed;
 
@@ -31,7 +32,7 @@ public final class Watch implements AutoCloseable {
     public Watch(Client client, WatchCreateRequest request) {
         this.client = client;
         this.request = request;
-        this.nextRevision = request.getStartRevision();
+        this.position = new WatchPosition(request.getStartRevision());
     }
 
     /**
@@ -45,14 +46,14 @@ public final class Watch implements AutoCloseable {
                 WatchResponse response = receive();
                 boolean created = response.getCreated() && !response.getCanceled();
                 if (created) {
-                    if (nextRevision == 0) {
-                        nextRevision = response.getHeader().getRevision() + 1;
-                    }
+                    position.created(response.getHeader().getRevision());
                     continue;
                 }
                 int events = response.getEventsCount();
                 if (events > 0) {
-                    nextRevision = response.getEvents(events - 1).getKv().getModRevision() + 1;
+                    position.delivered(response.getEvents(events - 1).getKv().getModRevision());
+                } else if (!response.getCanceled()) {
+                    position.delivered(response.getHeader().getRevision());
                 }
                 return response;
             } catch (RpcException e) {
@@ -71,7 +72,8 @@ public final class Watch implements AutoCloseable {
             current = client.stream(NAME, true, Deadline.NEVER, Deadline.NEVER);
             WatchRequest.Builder create =
                     WatchRequest.newBuilder()
-                            .setCreateRequest(request.toBuilder().setStartRevision(nextRevision));
+                            .setCreateRequest(
+                                    request.toBuilder().setStartRevision(position.next()));
             current.send(create.build().toByteArray(), false);
             // Set this only after the watch was created: a member answers an earlier progress
             // request at once, before the watch has caught up.

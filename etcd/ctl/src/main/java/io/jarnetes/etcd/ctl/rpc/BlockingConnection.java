@@ -4,13 +4,13 @@ import io.jarnetes.etcd.rpc.wire.Code;
 import io.jarnetes.etcd.rpc.wire.FrameWriter;
 import io.jarnetes.etcd.rpc.wire.Http2;
 import io.jarnetes.etcd.rpc.wire.ReceiveWindow;
+import io.jarnetes.etcd.rpc.wire.Refusal;
 import io.jarnetes.etcd.rpc.wire.RequestEncoder;
 import io.jarnetes.etcd.rpc.wire.ResponseStatus;
 import io.jarnetes.etcd.rpc.wire.SendWindow;
 import io.jarnetes.etcd.rpc.wire.Silence;
 import io.jarnetes.etcd.rpc.wire.Timeouts;
 import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -39,6 +39,13 @@ public final class BlockingConnection implements AutoCloseable {
     private final SendWindow window = new SendWindow(() -> true);
     private final ReceiveWindow received = new ReceiveWindow(ReceiveWindow.CLIENT_BYTES);
     private int nextStream = 1;
+    private long maxCalls = Long.MAX_VALUE;
+
+    /**
+     * Streams that count against {@code maxCalls} while their first or last frame is being written.
+     */
+    private int writing;
+
     private boolean goingAway;
     private boolean greeted;
     private @Nullable RpcException failure;
@@ -97,11 +104,14 @@ public final class BlockingConnection implements AutoCloseable {
      * @param path {@code /service/Method}
      */
     public BlockingCall start(String path, Map<String, String> metadata, Deadline deadline) {
+        awaitRoom(deadline);
         synchronized (out) {
             BlockingCall call;
             synchronized (this) {
-                if (failure != null || goingAway) {
-                    throw new RpcException(Code.UNAVAILABLE, "transport is closing");
+                writing--;
+                if (!isOpen()) {
+                    throw RpcException.unseen(
+                            new Refusal(Code.UNAVAILABLE, "transport is closing"));
                 }
                 call = new BlockingCall(this, nextStream, deadline);
                 calls.put(nextStream, call);
@@ -112,6 +122,13 @@ public final class BlockingConnection implements AutoCloseable {
             out.headers(call.stream(), encoder.encode(path, headers, deadline.leftNanos()), false);
             return call;
         }
+    }
+
+    private synchronized void awaitRoom(Deadline deadline) {
+        while (isOpen() && calls.size() + writing >= maxCalls) {
+            await(deadline);
+        }
+        writing++;
     }
 
     /**
@@ -181,10 +198,6 @@ public final class BlockingConnection implements AutoCloseable {
                 Frame frame = Frame.read(in);
                 synchronized (this) {
                     silence.heard(System.nanoTime());
-                    if (!greeted) {
-                        greeted = true;
-                        notifyAll();
-                    }
                 }
                 take(frame);
             }
@@ -198,19 +211,7 @@ public final class BlockingConnection implements AutoCloseable {
 
     /** Reads the rest of a header block. Its first frame says whether the call ends. */
     private void headers(Frame first) throws IOException {
-        ByteArrayOutputStream block = new ByteArrayOutputStream();
-        block.writeBytes(first.content());
-        for (Frame frame = first; !frame.has(Http2.END_HEADERS); ) {
-            frame = Frame.read(in);
-            if (frame.type() != Http2.CONTINUATION || frame.stream() != first.stream()) {
-                throw new IOException("http2: a header block is cut off");
-            }
-            block.writeBytes(frame.payload());
-            if (block.size() > Http2.MAX_HEADER_BYTES) {
-                throw new IOException("http2: a header block is too large");
-            }
-        }
-        Map<String, String> fields = decoder.decode(block.toByteArray());
+        Map<String, String> fields = decoder.decode(first.headerBlock(in));
         synchronized (this) {
             BlockingCall call = calls.get(first.stream());
             if (call != null && !call.hasEnded()) {
@@ -285,27 +286,25 @@ public final class BlockingConnection implements AutoCloseable {
         if (frame.has(Http2.ACK)) {
             return;
         }
-        for (int at = 0;
-                at + Http2.SETTING_BYTES <= frame.payload().length;
-                at += Http2.SETTING_BYTES) {
-            int key = frame.number(at) >>> Character.SIZE;
-            int value = frame.number(at + Character.BYTES);
-            if (key == Http2.INITIAL_WINDOW_SIZE) {
-                initialWindow(value);
-            } else if (key == Http2.HEADER_TABLE_SIZE) {
-                synchronized (out) {
-                    encoder.tableSize(Integer.toUnsignedLong(value));
-                }
+        Map<Integer, Long> settings = frame.settings();
+        Long tableSize = settings.get(Http2.HEADER_TABLE_SIZE);
+        tell(frames -> {
+            if (tableSize != null) {
+                encoder.tableSize(tableSize);
             }
-        }
-        tell(FrameWriter::settingsAck);
+            frames.settingsAck();
+        });
+        limits(settings);
     }
 
-    private synchronized void initialWindow(int bytes) throws IOException {
-        if (bytes < 0) {
+    private synchronized void limits(Map<Integer, Long> settings) throws IOException {
+        long bytes = settings.getOrDefault(Http2.INITIAL_WINDOW_SIZE, (long) window.initial());
+        if (bytes > Integer.MAX_VALUE) {
             throw new IOException("http2: a window is too large");
         }
-        window.setInitial(bytes);
+        window.setInitial((int) bytes);
+        maxCalls = settings.getOrDefault(Http2.MAX_CONCURRENT_STREAMS, maxCalls);
+        greeted = true;
         notifyAll();
     }
 
@@ -324,7 +323,11 @@ public final class BlockingConnection implements AutoCloseable {
     private synchronized void reset(int stream, long error) {
         BlockingCall call = calls.remove(stream);
         if (call != null) {
-            call.end(new RpcException(ResponseStatus.reset(error, call.deadline().passed())));
+            Refusal why = ResponseStatus.reset(error, call.deadline().passed());
+            call.end(
+                    error == Http2.REFUSED_STREAM
+                            ? RpcException.unseen(why)
+                            : new RpcException(why));
             notifyAll();
         }
     }
@@ -336,7 +339,7 @@ public final class BlockingConnection implements AutoCloseable {
                     if (call.stream() <= last) {
                         return false;
                     }
-                    call.end(new RpcException(ResponseStatus.draining()));
+                    call.end(RpcException.unseen(ResponseStatus.draining()));
                     return true;
                 });
         notifyAll();
@@ -369,8 +372,13 @@ public final class BlockingConnection implements AutoCloseable {
             if (calls.remove(call.stream()) == null) {
                 return;
             }
+            writing++;
         }
         tell(frames -> frames.reset(call.stream(), Http2.CANCEL));
+        synchronized (this) {
+            writing--;
+            notifyAll();
+        }
     }
 
     private void broken(IOException e) {

@@ -1,8 +1,11 @@
 package io.jarnetes.etcd.ctl.rpc;
 
 import io.jarnetes.etcd.rpc.wire.Http2;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * One frame of HTTP/2 (RFC 9113, 4.1).
@@ -64,5 +67,33 @@ record Frame(int type, int flags, int stream, byte[] payload) {
         return from == 0 && to == payload.length
                 ? payload
                 : java.util.Arrays.copyOfRange(payload, from, to);
+    }
+
+    /** Reads the rest of the block of headers that begins with this frame. */
+    byte[] headerBlock(DataInputStream in) throws IOException {
+        ByteArrayOutputStream block = new ByteArrayOutputStream();
+        block.writeBytes(content());
+        for (Frame frame = this; !frame.has(Http2.END_HEADERS); ) {
+            frame = Frame.read(in);
+            if (frame.type() != Http2.CONTINUATION || frame.stream() != stream()) {
+                throw new IOException("http2: a header block is cut off");
+            }
+            block.writeBytes(frame.payload());
+            if (block.size() > Http2.MAX_HEADER_BYTES) {
+                throw new IOException("http2: a header block is too large");
+            }
+        }
+        return block.toByteArray();
+    }
+
+    /** The payload of SETTINGS, by key. */
+    Map<Integer, Long> settings() throws IOException {
+        Map<Integer, Long> settings = new HashMap<>();
+        for (int at = 0; at + Http2.SETTING_BYTES <= payload.length; at += Http2.SETTING_BYTES) {
+            settings.put(
+                    number(at) >>> Character.SIZE,
+                    Integer.toUnsignedLong(number(at + Character.BYTES)));
+        }
+        return settings;
     }
 }

@@ -27,15 +27,20 @@ public final class EtcdConnection implements AutoCloseable {
     /**
      * Doesn't wait for a response.
      *
-     * @param endpoints URLs of members
+     * @param endpoints the members, as URLs or as {@code HOST:PORT}
      * @param tls null for plain http
-     * @throws IllegalArgumentException for an endpoint that isn't such a URL
+     * @throws IllegalArgumentException for an endpoint in another form
      */
     public static EtcdConnection open(
             List<String> endpoints, @Nullable SslContext tls, EventLoopGroup loops) {
-        List<URI> urls = endpoints.stream().map(URI::create).toList();
+        List<URI> urls = endpoints.stream().map(endpoint -> url(endpoint, tls != null)).toList();
         EtcdClient client = new EtcdClient(EtcdClientConfig.of(urls, tls), loops);
         return new EtcdConnection(new EtcdClientKv(client), client::close);
+    }
+
+    /** See {@link EtcdClientConfig#url}. */
+    public static URI url(String endpoint, boolean tlsGiven) {
+        return EtcdClientConfig.url(endpoint, tlsGiven);
     }
 
     public EtcdKv kv() {
