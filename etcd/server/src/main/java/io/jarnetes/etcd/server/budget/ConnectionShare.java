@@ -1,0 +1,68 @@
+package io.jarnetes.etcd.server.budget;
+
+import java.util.function.LongConsumer;
+
+/**
+ * What one connection holds of the {@link MemoryBudget}. Its lock also guards its {@link Share}s.
+ */
+public final class ConnectionShare implements AutoCloseable {
+    private static final long MUCH_BYTES = 128 << 10;
+
+    private final MemoryBudget budget;
+    private final LongConsumer disconnect;
+    private volatile long bytes;
+    private volatile long muchSince;
+    private volatile boolean closed;
+
+    ConnectionShare(MemoryBudget budget, LongConsumer disconnect) {
+        this.budget = budget;
+        this.disconnect = disconnect;
+    }
+
+    /** Begins to count for a request or a buffer, with this many bytes. */
+    public Share open(long firstBytes) {
+        Share share = new Share(budget, this);
+        share.add(firstBytes);
+        return share;
+    }
+
+    public boolean isClosed() {
+        return closed;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    synchronized void count(long more) {
+        if (bytes < MUCH_BYTES && bytes + more >= MUCH_BYTES) {
+            muchSince = budget.now();
+        }
+        bytes += more;
+    }
+
+    boolean holdsMuchSince(long nanos) {
+        return bytes >= MUCH_BYTES && muchSince - nanos <= 0;
+    }
+
+    void evict() {
+        long held = release();
+        if (held > 0) {
+            disconnect.accept(held);
+        }
+    }
+
+    @Override
+    public void close() {
+        release();
+    }
+
+    private synchronized long release() {
+        long held = bytes;
+        closed = true;
+        bytes = 0;
+        budget.count(-held);
+        budget.forget(this);
+        return held;
+    }
+}
