@@ -14,5 +14,8 @@ public final class MetadataNames {
     /** The client's major and minor version, by which a member counts requests. */
     public static final String CLIENT_API_VERSION = "client-api-version";
 
+    /** Set by a JSON gateway, whose certificate must not lend its name to its clients. */
+    public static final String GATEWAY = "grpcgateway-accept";
+
     private MetadataNames() {}
 }

@@ -3,7 +3,6 @@ package io.jarnetes.etcd.rpc;
 import io.jarnetes.etcd.rpc.wire.HeaderSink;
 import io.jarnetes.etcd.rpc.wire.Http2;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.DefaultHttp2FrameReader;
@@ -26,6 +25,9 @@ public final class FrameReader {
 
     /** The beginning of a frame whose end hasn't arrived. */
     private byte[] partial = NO_BYTES;
+
+    /** What the parser has collected of a block of headers whose end hasn't arrived. */
+    private int headerBytes;
 
     private boolean stopped;
 
@@ -96,12 +98,13 @@ public final class FrameReader {
         byte[] bytes = Arrays.copyOf(partial, partial.length + arrived.readableBytes());
         arrived.readBytes(bytes, partial.length, arrived.readableBytes());
         arrived.release();
-        partial = NO_BYTES;
         ByteBuf in = Unpooled.wrappedBuffer(bytes);
-        while (!stopped) {
+        int end = stopped ? bytes.length : endOfFrames(in);
+        partial = end == bytes.length ? NO_BYTES : Arrays.copyOfRange(bytes, end, bytes.length);
+        in.writerIndex(end);
+        while (!stopped && in.isReadable()) {
             try {
                 parser.readFrame(ctx, in, listener);
-                partial = in.isReadable() ? ByteBufUtil.getBytes(in) : NO_BYTES;
                 return;
             } catch (Http2Exception.StreamException e) {
                 listener.onStreamError(e.streamId(), e.error());
@@ -110,6 +113,34 @@ public final class FrameReader {
                 throw e;
             }
         }
+    }
+
+    /** Finds where the last complete frame ends, and counts unfinished headers on the way. */
+    private int endOfFrames(ByteBuf in) {
+        int at = 0;
+        while (at + Http2.FRAME_HEADER_BYTES <= in.writerIndex()) {
+            int length = in.getUnsignedMedium(at);
+            if (length > Http2.MAX_PAYLOAD_BYTES) {
+                // The parser ends the connection here.
+                return in.writerIndex();
+            }
+            int end = at + Http2.FRAME_HEADER_BYTES + length;
+            if (end > in.writerIndex()) {
+                break;
+            }
+            int type = in.getByte(at + 3);
+            if (type == Http2.HEADERS || type == Http2.CONTINUATION) {
+                headerBytes =
+                        (in.getByte(at + 4) & Http2.END_HEADERS) != 0 ? 0 : headerBytes + length;
+            }
+            at = end;
+        }
+        return at;
+    }
+
+    /** The memory of what has arrived but isn't complete. */
+    public int heldBytes() {
+        return partial.length + headerBytes;
     }
 
     public void close() {

@@ -17,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntPredicate;
 
 /**
  * Converts messages from and to bytes. Those of protobuf are converted directly, because gRPC's
@@ -48,6 +49,15 @@ public final class Messages {
      */
     public static <T> List<ByteBuf> encode(
             Marshaller<T> marshaller, T content, ByteBufAllocator allocator) {
+        return encode(marshaller, content, allocator, _ -> true);
+    }
+
+    /**
+     * @param fits is given the size of a large message before memory is taken for it
+     * @return no pieces if the message doesn't fit
+     */
+    public static <T> List<ByteBuf> encode(
+            Marshaller<T> marshaller, T content, ByteBufAllocator allocator, IntPredicate fits) {
         try {
             if (content instanceof MessageLite message) {
                 int size = message.getSerializedSize();
@@ -59,8 +69,19 @@ public final class Messages {
                 }
             }
             try (InputStream in = marshaller.stream(content)) {
-                return drain(in, allocator);
+                int size = in.available();
+                return size <= SMALL_BYTES || fits.test(size) ? drain(in, allocator) : List.of();
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A copy of plain bytes, in pieces that the caller must release. */
+    public static List<ByteBuf> pieces(byte[] bytes, ByteBufAllocator allocator) {
+        try (Pieces out = new Pieces(bytes.length, allocator)) {
+            out.write(bytes);
+            return out.pieces;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

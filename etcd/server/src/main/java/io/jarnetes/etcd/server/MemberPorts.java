@@ -2,6 +2,7 @@ package io.jarnetes.etcd.server;
 
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.server.config.EtcdConfig;
+import io.jarnetes.etcd.server.grpc.PortTls;
 import io.jarnetes.etcd.server.http.HttpApi;
 import io.jarnetes.etcd.server.http.HttpListener;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
@@ -11,15 +12,16 @@ import io.jarnetes.etcd.server.tls.ClientHosts;
 import io.jarnetes.etcd.server.tls.ServedTls;
 import io.jarnetes.etcd.server.tls.SystemResolver;
 import io.jarnetes.etcd.server.v3rpc.ClientPort;
-import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Supplier;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The addresses that a member listens on, for other members, for clients and for metrics. */
@@ -80,18 +82,21 @@ final class MemberPorts implements AutoCloseable {
 
     void metrics(HttpApi http) throws IOException {
         for (URI url : config.urls().listenMetrics()) {
-            listen(url, http.metricsOnly());
+            listen(List.of(url), http.metricsOnly());
             log.info("serving metrics", "address", url.toString());
         }
     }
 
     void clients(ClientPort port, HttpApi http) throws IOException {
-        for (URI url : config.urls().listenClientHttp()) {
-            listen(url, http);
+        for (List<URI> same : byAddress(config.urls().listenClientHttp())) {
+            listen(same, http);
+        }
+        for (List<URI> same : byAddress(config.urls().listenClient())) {
+            port.listen(Sockets.clientAddress(runtime.loops(), same.getFirst()), tls(same));
         }
         for (URI url : config.urls().listenClient()) {
             boolean secure = Sockets.isSecure(url);
-            port.listen(Sockets.clientAddress(runtime.loops(), url), secure ? tls.clients() : null);
+
             log.info(
                     secure
                             ? "serving client traffic securely"
@@ -101,13 +106,28 @@ final class MemberPorts implements AutoCloseable {
         }
     }
 
-    private void listen(URI url, HttpApi http) throws IOException {
-        @Nullable Supplier<SslContext> contexts = Sockets.isSecure(url) ? tls.clients() : null;
+    /** URLs that differ only in their scheme share a socket. */
+    private static Collection<List<URI>> byAddress(List<URI> urls) {
+        return urls.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                url -> List.of(Sockets.isUnix(url), url.getSchemeSpecificPart())))
+                .values();
+    }
+
+    private @Nullable PortTls tls(List<URI> sameAddress) {
+        long secure = sameAddress.stream().filter(Sockets::isSecure).count();
+        return secure == 0
+                ? null
+                : new PortTls(Objects.requireNonNull(tls.clients()), secure < sameAddress.size());
+    }
+
+    private void listen(List<URI> sameAddress, HttpApi http) throws IOException {
         closeLater(
                 new HttpListener(
-                        runtime.loops(),
-                        Sockets.clientAddress(runtime.loops(), url),
-                        contexts,
+                        runtime,
+                        Sockets.clientAddress(runtime.loops(), sameAddress.getFirst()),
+                        tls(sameAddress),
                         http,
                         config.options().reusePort(),
                         log));

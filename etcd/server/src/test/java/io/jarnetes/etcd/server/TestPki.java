@@ -94,7 +94,7 @@ public final class TestPki {
     }
 
     /** Writes a revocation list with these serial numbers. Its issuer doesn't matter. */
-    static void revocations(Path file, BigInteger... serials) throws Exception {
+    public static void revocations(Path file, BigInteger... serials) throws Exception {
         Date now = new Date();
         X509v2CRLBuilder list = new X509v2CRLBuilder(new X500Name("CN=crl"), now);
         for (BigInteger serial : serials) {

@@ -37,6 +37,13 @@ public final class MemberCall<Q, R> implements Deadlines.Timed {
          */
         void onClose(Status status, boolean sent);
 
+        /**
+         * A response of this size is arriving; 0 when none is.
+         *
+         * @throws Refusal to end the call
+         */
+        default void onArriving(long bytes) throws Refusal {}
+
         /** All requests so far were written; it must not throw. */
         default void onWritten() {}
 
@@ -198,6 +205,7 @@ public final class MemberCall<Q, R> implements Deadlines.Timed {
                 throw ResponseStatus.windowExceeded();
             }
             responses.add(data.nioBuffer());
+            listener.onArriving(responses.announcedBytes());
             while (!responses.isEmpty()) {
                 listener.onMessage(
                         Messages.parse(method.getResponseMarshaller(), responses.take()));
@@ -249,6 +257,7 @@ public final class MemberCall<Q, R> implements Deadlines.Timed {
         if (!over) {
             over = true;
             requests.discard();
+            responses.discard();
             listener.onClose(status, sent);
         }
     }

@@ -54,13 +54,13 @@ final class Discovery {
      * @throws io.jarnetes.etcd.server.config.BootException if there are no DNS records
      */
     List<Backend> backends(Log log) {
-        List<Backend> found = domain.get().isEmpty() ? List.of() : discovered(log);
+        List<Backend> found = domain.get().isEmpty() ? List.of() : discovered(servers(), log);
         return found.isEmpty() ? endpoints.get().stream().map(Backend::of).toList() : found;
     }
 
-    private List<Backend> discovered(Log log) {
+    List<Backend> discovered(List<SrvRecords.Server> servers, Log log) {
         List<Backend> found = new ArrayList<>();
-        for (SrvRecords.Server c : servers()) {
+        for (SrvRecords.Server c : servers) {
             boolean secure = c.scheme().equals("https");
             Backend backend = new Backend(c.host(), c.port(), secure, c.priority(), c.weight());
             if (insecure.get() || (secure && isTrusted(backend, log))) {

@@ -48,6 +48,9 @@ final class GatewayCommand implements ProxyProgram.Command {
             throw new BootException("failed to validate listen address: " + listen.get(), e);
         }
         refuseLoop(own, backends);
+        if (backends.isEmpty()) {
+            throw new BootException("no endpoints found");
+        }
         try (ServerSocket listener = new ServerSocket()) {
             listener.setReuseAddress(true);
             listener.bind(

@@ -21,10 +21,11 @@ import io.jarnetes.etcd.proto.v3electionpb.ElectionGrpc;
 import io.jarnetes.etcd.proto.v3lockpb.LockGrpc;
 import io.jarnetes.etcd.server.grpc.GrpcLimits;
 import io.jarnetes.etcd.server.grpc.GrpcServer;
+import io.jarnetes.etcd.server.grpc.PortTls;
 import io.jarnetes.etcd.server.grpc.Traffic;
-import io.jarnetes.etcd.server.http.HttpChannel;
 import io.jarnetes.etcd.server.http.HttpSite;
-import io.netty.channel.EventLoopGroup;
+import io.jarnetes.etcd.server.http.SiteService;
+import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -55,7 +56,7 @@ final class GrpcProxy implements AutoCloseable {
      */
     GrpcProxy(
             Members members,
-            EventLoopGroup loops,
+            EtcdRuntime runtime,
             Namespace namespace,
             Ordering ordering,
             ProxyMetrics metrics,
@@ -72,7 +73,7 @@ final class GrpcProxy implements AutoCloseable {
         metrics.keys.from(cache::size);
         List<ServerServiceDefinition> services = new ArrayList<>();
         services.add(new KvProxy(members, namespace, cache, ordering, metrics).bindService());
-        services.add(new WatchProxy(members, loops, namespace, metrics).bindService());
+        services.add(new WatchProxy(members, runtime.loops(), namespace, metrics).bindService());
         KeepAliveProxy keepAlives = new KeepAliveProxy(members);
         services.add(
                 forwarded(
@@ -109,14 +110,14 @@ final class GrpcProxy implements AutoCloseable {
                 service -> ServerInterceptors.intercept(service, Members.interceptor()));
         server =
                 new GrpcServer(
-                        loops,
+                        runtime,
                         services,
                         port.limits(),
                         Traffic.UNCOUNTED,
-                        () -> HttpChannel.handlers(http),
+                        new SiteService(http, true),
                         log);
         try {
-            this.port = server.listen(port.address(), port.tls(), false);
+            this.port = server.listen(port.address(), PortTls.required(port.tls()), false);
         } catch (IOException e) {
             throw new IOException("listen tcp " + port.address() + ": bind: " + e.getMessage(), e);
         }

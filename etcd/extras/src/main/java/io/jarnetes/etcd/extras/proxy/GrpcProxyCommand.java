@@ -8,6 +8,7 @@ import io.jarnetes.base.log.ZapLog;
 import io.jarnetes.etcd.client.grpc.DialOptions;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.grpc.GrpcLimits;
+import io.jarnetes.etcd.server.grpc.PortTls;
 import io.jarnetes.etcd.server.http.HttpListener;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
@@ -23,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 /** {@code etcd grpc-proxy start}. */
 final class GrpcProxyCommand implements ProxyProgram.Command {
     private static final int LOOP_THREADS = 2;
+
+    /** The largest request that Go's gRPC reads by default. */
+    private static final int GO_MAX_RECEIVE_BYTES = 4 << 20;
+
     private static final String OWN = "127.0.0.1:23790";
 
     private final Flags flags = new Flags(FlagSyntax.RELAXED_PFLAG);
@@ -71,6 +76,16 @@ final class GrpcProxyCommand implements ProxyProgram.Command {
                     "grpc-keepalive-min-time",
                     Duration.ofSeconds(5),
                     "Clients that ping more often are disconnected.");
+    private final Flag<Duration> keepAlive =
+            flags.duration(
+                    "grpc-keepalive-interval",
+                    Duration.ofHours(2),
+                    "Ping a client that has been silent for this long.");
+    private final Flag<Duration> keepAliveTimeout =
+            flags.duration(
+                    "grpc-keepalive-timeout",
+                    Duration.ofSeconds(20),
+                    "Disconnect a client that doesn't answer a ping within this time.");
     private final Flag<Long> maxStreams =
             flags.unsigned(
                     "max-concurrent-streams",
@@ -88,8 +103,7 @@ final class GrpcProxyCommand implements ProxyProgram.Command {
     GrpcProxyCommand() {
         String idle = "Accepted, without effect.";
         flags.duration("endpoints-auto-sync-interval", Duration.ZERO, idle);
-        flags.duration("grpc-keepalive-interval", Duration.ofHours(2), idle);
-        flags.duration("grpc-keepalive-timeout", Duration.ofSeconds(20), idle);
+
         flags.bool("enable-pprof", false, "Accepted, without effect: use the JVM's tools.");
         flags.bool("experimental-enable-grpc-logging", false, idle);
     }
@@ -123,21 +137,16 @@ final class GrpcProxyCommand implements ProxyProgram.Command {
                         ? new ZapLog(invocation.err(), Log.Level.DEBUG, "etcdmain/grpc-proxy.go:1")
                         : quiet;
         List<Backend> backends = discovery.backends(log);
+        if (backends.isEmpty()) {
+            throw new BootException("etcdclient: no available endpoints");
+        }
+        tls.warnIfInsecure(log);
         Backend own = Backend.of(listen.get());
-        Supplier<SslContext> served = tls.served(own.host());
+        Supplier<SslContext> served = tls.served(own);
         boolean secure = tls.isForMembers() || backends.stream().anyMatch(Backend::secure);
         SslContext dialled = secure ? tls.dialled("h2") : null;
         try (EtcdRuntime runtime = EtcdRuntime.create(LOOP_THREADS);
-                Members members =
-                        new Members(
-                                backends,
-                                new DialOptions(
-                                        dialled,
-                                        maxReceive.get(),
-                                        Members.ping(ping.get()),
-                                        pingTimeout.get(),
-                                        pingIdle.get()),
-                                runtime.loops())) {
+                Members members = members(backends, dialled, runtime, log)) {
             ProxyMetrics metrics = new ProxyMetrics();
             Namespace keys = new Namespace(namespace.get());
             ProxySite site =
@@ -153,9 +162,9 @@ final class GrpcProxyCommand implements ProxyProgram.Command {
                     GrpcProxy proxy =
                             new GrpcProxy(
                                     members,
-                                    runtime.loops(),
+                                    runtime,
                                     keys,
-                                    new Ordering(ordering.get() ? backends.size() : 0),
+                                    ordering(members, backends.size(), invocation, log),
                                     metrics,
                                     advertised.get(),
                                     registration,
@@ -169,6 +178,7 @@ final class GrpcProxyCommand implements ProxyProgram.Command {
                         own.host() + ":" + proxy.port(),
                         "metrics",
                         more == null ? "" : metricsListen.get());
+                log.info("listening for gRPC proxy client requests", "address", listen.get());
                 ProxyProgram.ready(invocation, log);
                 invocation.stop().join();
             }
@@ -176,9 +186,32 @@ final class GrpcProxyCommand implements ProxyProgram.Command {
         return 0;
     }
 
+    private Members members(
+            List<Backend> backends, @Nullable SslContext dialled, EtcdRuntime runtime, Log log) {
+        int maxReceiveBytes = maxReceive.get() > 0 ? maxReceive.get() : Integer.MAX_VALUE;
+        DialOptions options =
+                new DialOptions(
+                        dialled,
+                        maxReceiveBytes,
+                        Members.ping(ping.get()),
+                        pingTimeout.get(),
+                        pingIdle.get());
+        return new Members(backends, options, runtime.loops(), new Forwarding(maxSend.get(), log));
+    }
+
+    private Ordering ordering(Members members, int count, Invocation invocation, Log log) {
+        Ordering kept = new Ordering(ordering.get() ? count : 0);
+        if (ordering.get()) {
+            kept.recover(members, invocation.stop(), log);
+        }
+        return kept;
+    }
+
     private GrpcLimits limits() {
         int maxCalls = (int) Math.min(Integer.MAX_VALUE, maxStreams.get());
-        return new GrpcLimits(maxSend.get(), maxCalls, minPing.get());
+        return new GrpcLimits(
+                        Math.max(maxSend.get(), GO_MAX_RECEIVE_BYTES), maxCalls, minPing.get())
+                .withKeepAlive(keepAlive.get(), keepAliveTimeout.get());
     }
 
     private static InetSocketAddress address(Backend own) {
@@ -216,9 +249,9 @@ final class GrpcProxyCommand implements ProxyProgram.Command {
             throw new BootException("--metrics-addr " + url + " needs --cert-file and --key-file");
         }
         return new HttpListener(
-                runtime.loops(),
+                runtime,
                 address(Backend.of(url)),
-                url.startsWith("https:") ? served : null,
+                url.startsWith("https:") ? PortTls.required(served) : null,
                 site,
                 false,
                 log);

@@ -7,12 +7,16 @@ import io.grpc.stub.StreamObserver;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseKeepAliveRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseKeepAliveResponse;
+import io.jarnetes.etcd.server.v3rpc.call.Rpc;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +27,16 @@ import org.jspecify.annotations.Nullable;
 final class KeepAliveProxy {
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** How many renewals of one client may wait for their answers; further ones aren't read. */
+    private static final int MAX_OF_CLIENT = 256;
+
+    /** How many may wait on one stream to a member, including those of clients that have left. */
+    private static final int MAX_OF_STREAM = 65_536;
+
     private final Members members;
-    private final Map<String, Renewals> byClient = new ConcurrentHashMap<>();
+
+    /** Guarded by {@code this}. */
+    private final Map<String, Renewals> byClient = new HashMap<>();
 
     KeepAliveProxy(Members members) {
         this.members = members;
@@ -33,35 +45,34 @@ final class KeepAliveProxy {
     /** A client's stream; answers come in the order of its requests. */
     StreamObserver<LeaseKeepAliveRequest> leaseKeepAlive(
             StreamObserver<LeaseKeepAliveResponse> client) {
-        String who = Members.client();
-        Context context = Context.current().fork();
+        Renewals renewals = join(Members.client());
+        Objects.requireNonNull(Members.share()).onClose(() -> leave(renewals));
+        Executor loop = Rpc.here();
+        var call = (ServerCallStreamObserver<LeaseKeepAliveResponse>) client;
+        call.disableAutoRequest();
+        call.request(MAX_OF_CLIENT);
         return new StreamObserver<>() {
             private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
             @Override
             public void onNext(LeaseKeepAliveRequest request) {
-                CompletableFuture<LeaseKeepAliveResponse> renewed =
-                        byClient.computeIfAbsent(who, w -> new Renewals(context))
-                                .renew(request.getID());
-                last = last.thenCombine(renewed, (before, response) -> answer(response));
+                CompletableFuture<LeaseKeepAliveResponse> renewed = renewals.renew(request.getID());
+                last = last.thenCombineAsync(renewed, (before, response) -> answer(response), loop);
                 last.exceptionally(this::fail);
             }
 
             @SuppressWarnings("NullAway") // Void has no other value.
             private Void answer(LeaseKeepAliveResponse response) {
-                if (!isGone()) {
+                if (!call.isCancelled()) {
                     client.onNext(response);
+                    call.request(1);
                 }
                 return null;
             }
 
-            private boolean isGone() {
-                return ((ServerCallStreamObserver<LeaseKeepAliveResponse>) client).isCancelled();
-            }
-
             @SuppressWarnings("NullAway") // Void has no other value
             private Void fail(Throwable failure) {
-                if (!isGone()) {
+                if (!call.isCancelled()) {
                     client.onError(Status.fromThrowable(failure).asRuntimeException());
                 }
                 return null;
@@ -77,6 +88,20 @@ final class KeepAliveProxy {
         };
     }
 
+    private synchronized Renewals join(String who) {
+        Renewals renewals = byClient.computeIfAbsent(who, Renewals::new);
+        renewals.clients++;
+        return renewals;
+    }
+
+    /** The stream to the member ends with its last client. */
+    private synchronized void leave(Renewals renewals) {
+        if (--renewals.clients == 0) {
+            byClient.remove(renewals.who);
+            renewals.context.close();
+        }
+    }
+
     /** A request for a lease, and when it was answered. */
     private static final class Renewal {
         private final CompletableFuture<LeaseKeepAliveResponse> answer = new CompletableFuture<>();
@@ -90,13 +115,17 @@ final class KeepAliveProxy {
 
     /** The renewals of clients with the same rights. */
     private final class Renewals implements StreamObserver<LeaseKeepAliveResponse> {
-        private final Context context;
-        private final Map<Long, Renewal> latest = new HashMap<>();
+        private final String who;
+        private final Context.CancellableContext context =
+                Members.sharedContext().withCancellation();
+        private final SequencedMap<Long, Renewal> latest = new LinkedHashMap<>();
         private final Queue<Renewal> sent = new ArrayDeque<>();
         private @Nullable StreamObserver<LeaseKeepAliveRequest> stream;
 
-        Renewals(Context context) {
-            this.context = context;
+        private int clients;
+
+        Renewals(String who) {
+            this.who = who;
         }
 
         synchronized CompletableFuture<LeaseKeepAliveResponse> renew(long id) {
@@ -105,9 +134,17 @@ final class KeepAliveProxy {
             if (known != null && known.isFresh(now)) {
                 return known.answer;
             }
-            latest.values().removeIf(renewal -> !renewal.isFresh(now));
+            if (sent.size() >= MAX_OF_STREAM) {
+                return CompletableFuture.failedFuture(
+                        Status.UNAVAILABLE
+                                .withDescription("etcdserver: too many requests")
+                                .asException());
+            }
+            while (!latest.isEmpty() && !latest.firstEntry().getValue().isFresh(now)) {
+                latest.pollFirstEntry();
+            }
             Renewal renewal = new Renewal();
-            latest.put(id, renewal);
+            latest.putLast(id, renewal);
             sent.add(renewal);
             if (stream == null) {
                 context.run(() -> stream = LeaseGrpc.newStub(members).leaseKeepAlive(this));

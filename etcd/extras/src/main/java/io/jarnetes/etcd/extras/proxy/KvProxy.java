@@ -125,6 +125,9 @@ final class KvProxy extends KVGrpc.KVImplBase implements BindableService {
 
     /** Notes the keys that both branches may change, regardless of which was executed. */
     private void changed(TxnRequest txn) {
+        // A client whose compare has failed reads again, and must not get the same stale value.
+        txn.getCompareList()
+                .forEach(compare -> cache.changed(compare.getKey(), compare.getRangeEnd()));
         for (List<RequestOp> branch : List.of(txn.getSuccessList(), txn.getFailureList())) {
             for (RequestOp op : branch) {
                 switch (op.getRequestCase()) {

@@ -17,11 +17,14 @@ import io.jarnetes.etcd.client.grpc.DialOptions;
 import io.jarnetes.etcd.client.grpc.Endpoints;
 import io.jarnetes.etcd.rpc.MetadataKeys;
 import io.jarnetes.etcd.rpc.wire.Silence;
+import io.jarnetes.etcd.server.budget.Share;
+import io.jarnetes.etcd.server.grpc.CallAttributes;
 import io.netty.channel.EventLoopGroup;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Calls the members in turn. A client's credentials are sent along with the calls made for it. */
 public final class Members extends Channel implements AutoCloseable {
@@ -34,9 +37,22 @@ public final class Members extends Channel implements AutoCloseable {
 
     private static final Context.Key<Metadata> CLIENT = Context.key("what the client said");
 
-    private final Endpoints endpoints;
+    private static final Context.Key<@Nullable Share> SHARE = Context.key("the client's memory");
 
+    private final Endpoints endpoints;
+    private final @Nullable Forwarding forwarding;
+
+    /** Calls fail at once while no member can be reached. */
     public Members(List<Backend> backends, DialOptions options, EventLoopGroup loops) {
+        this(backends, options, loops, null);
+    }
+
+    Members(
+            List<Backend> backends,
+            DialOptions options,
+            EventLoopGroup loops,
+            @Nullable Forwarding forwarding) {
+        this.forwarding = forwarding;
         boolean secure = options.tls() != null;
         endpoints =
                 new Endpoints(
@@ -66,7 +82,9 @@ public final class Members extends Channel implements AutoCloseable {
                     }
                 }
                 Context.CancellableContext context =
-                        Context.current().withValue(CLIENT, kept).withCancellation();
+                        Context.current()
+                                .withValues(CLIENT, kept, SHARE, CallAttributes.share(call))
+                                .withCancellation();
                 return new SimpleForwardingServerCallListener<>(
                         Contexts.interceptCall(context, call, headers, next)) {
                     @Override
@@ -104,6 +122,16 @@ public final class Members extends Channel implements AutoCloseable {
         return said == null ? "" : said.get(FORWARDED.get(0)) + "\n" + said.get(FORWARDED.get(1));
     }
 
+    /** The memory of the current client's call; null if the proxy calls for itself or for many. */
+    static @Nullable Share share() {
+        return SHARE.get();
+    }
+
+    /** For calls that serve many clients: with the current one's identity, but without its end. */
+    static Context sharedContext() {
+        return Context.current().fork().withValue(SHARE, null);
+    }
+
     /** The metadata for a member: a call's own, and that of the current client. */
     static Map<String, String> forwarded(Metadata own) {
         Metadata said = CLIENT.get();
@@ -119,7 +147,7 @@ public final class Members extends Channel implements AutoCloseable {
 
     @Override
     public <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
-        return new StubCall<>(endpoints, method, options);
+        return new StubCall<>(endpoints, method, options, forwarding);
     }
 
     @Override

@@ -1,7 +1,14 @@
 package io.jarnetes.etcd.extras.proxy;
 
+import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.jarnetes.base.log.Log;
+import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
+import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
@@ -22,6 +29,34 @@ final class Ordering {
      */
     Ordering(int members) {
         tries = members * ROUNDS;
+    }
+
+    /**
+     * Learns the cluster's revision, which clients may have seen before the proxy started. Returns
+     * when it is known, or at the stop.
+     */
+    void recover(Members members, CompletableFuture<?> stop, Log log) {
+        RangeRequest read =
+                RangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("_"))
+                        .setKeysOnly(true)
+                        .build();
+        log.info("waiting for linearized read from cluster to recover ordering");
+        while (seen.get() == 0 && !stop.isDone()) {
+            CompletableFuture<?> attempt =
+                    Registration.<RangeResponse>one(to -> KVGrpc.newStub(members).range(read, to))
+                            .thenAccept(found -> seen.set(found.getHeader().getRevision()))
+                            .exceptionallyCompose(failure -> {
+                                log.warn(
+                                        "ordering recovery failed, retrying in 1s",
+                                        "error",
+                                        Status.fromThrowable(failure).getDescription());
+                                return CompletableFuture.runAsync(
+                                        () -> {},
+                                        CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
+                            });
+            CompletableFuture.anyOf(attempt, stop).join();
+        }
     }
 
     /**

@@ -9,6 +9,7 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.base.log.ZapLog;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.text.flags.FlagException;
+import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +70,7 @@ public final class ProxyProgram implements Program {
             invocation.err().println("Error: " + e.getMessage());
             invocation.err().println("Usage: etcd " + word + " start [flags]; --help lists them.");
             return 1;
-        } catch (BootException | IllegalArgumentException | IOException e) {
+        } catch (TlsException | BootException | IllegalArgumentException | IOException e) {
             invocation.err().println(e.getMessage());
             return 1;
         }

@@ -15,6 +15,7 @@ import java.net.URI;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /health}, {@code /metrics} of a member, and {@code /proxy/metrics} of the proxy. */
 final class ProxySite implements HttpSite {
@@ -25,6 +26,7 @@ final class ProxySite implements HttpSite {
     private final PeerHttpClient http;
     private final URI member;
     private final ProxyMetrics metrics;
+    private @Nullable CompletableFuture<HttpAnswer> scrape;
 
     /**
      * @param member the member whose metrics are shown
@@ -44,7 +46,7 @@ final class ProxySite implements HttpSite {
                             ? health()
                             : CompletableFuture.completedFuture(
                                     HttpAnswer.text(405, "Method Not Allowed\n"));
-            case "/metrics" -> memberMetrics();
+            case "/metrics" -> sharedScrape();
             case "/proxy/metrics" ->
                     CompletableFuture.completedFuture(
                             HttpAnswer.of(200, Metrics.CONTENT_TYPE, metrics.registry.text()));
@@ -69,6 +71,14 @@ final class ProxySite implements HttpSite {
                     return HttpAnswer.text(
                             healthy ? 200 : 503, json.append(healthy ? "}" : "}\n").toString());
                 });
+    }
+
+    /** Requests at the same time share one connection to the member, and its answer. */
+    private synchronized CompletableFuture<HttpAnswer> sharedScrape() {
+        if (scrape == null || scrape.isDone()) {
+            scrape = memberMetrics();
+        }
+        return scrape;
     }
 
     private CompletableFuture<HttpAnswer> memberMetrics() {

@@ -2,11 +2,14 @@ package io.jarnetes.etcd.extras.proxy;
 
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
+import io.jarnetes.base.log.Log;
+import io.jarnetes.base.tls.Subjects;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.tls.DialledTls;
 import io.jarnetes.etcd.server.tls.ServedVersions;
 import io.jarnetes.etcd.server.tls.TlsContexts;
+import io.jarnetes.text.pem.Pem;
 import io.netty.handler.ssl.SslContext;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -84,7 +87,32 @@ final class ProxyTls {
     /** The context for connections to members. */
     SslContext dialled(String... protocols) {
         requirePair(cert, key);
+        // With client certificates, members would take every client of the proxy for this user.
+        String name =
+                cert.get().isEmpty()
+                        ? ""
+                        : Subjects.commonName(Pem.certificates(Path.of(cert.get())).getFirst());
+        if (!name.isEmpty()) {
+            throw new BootException("cert has non empty Common Name (" + name + "): " + cert.get());
+        }
         return members().context("--cacert", protocols);
+    }
+
+    void warnIfInsecure(Log log) {
+        if (insecure.get()) {
+            log.warn(
+                    "--insecure-skip-tls-verify was given, this grpc proxy process skips authentication"
+                            + " of etcd server TLS certificates. This option should be enabled only"
+                            + " for testing purposes.");
+        }
+    }
+
+    private static void requireVersion(Flag<String> flag) {
+        try {
+            ServedVersions.protocol(flag.get(), "", List.of());
+        } catch (BootException e) {
+            throw new BootException(flag.name() + " is invalid: " + e.getMessage(), e);
+        }
     }
 
     private DialledTls members() {
@@ -92,8 +120,15 @@ final class ProxyTls {
     }
 
     /** The context for connections from clients; null for plain connections. */
-    @Nullable Supplier<SslContext> served(String host) {
+    @Nullable Supplier<SslContext> served(Backend own) {
         requirePair(servedCert, servedKey);
+        requireVersion(min);
+        requireVersion(max);
+        if (!clientsCa.get().isEmpty() && servedCert.get().isEmpty() && !auto.get()) {
+            // The port would be open to everybody, although an authority for clients was given.
+            throw new BootException(
+                    "cannot listen on TLS for " + own + ": KeyFile and CertFile are not presented");
+        }
         if (auto.get() && years.get() < 1) {
             throw new BootException(
                     "selfSignedCertValidity is invalid,it should be greater than 0");
@@ -111,8 +146,8 @@ final class ProxyTls {
         return new TlsContexts(
                         files,
                         Path.of(data.get(), "fixtures", "proxy"),
-                        List.of(host),
+                        List.of(own.host()),
                         Duration.ofDays(DAYS_A_YEAR * years.get()))
-                .server("http/1.1", "h2");
+                .server("h2", "http/1.1");
     }
 }

@@ -14,14 +14,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class RangeCache {
     private static final int MAX_ENTRIES = 2048;
-    private static final long MAX_BYTES = 64L << 20;
+    private static final long MAX_BYTES =
+            Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 12);
+    private static final int PAIR_BYTES = 128;
     private static final int MAX_ENTRY_BYTES = 1 << 20;
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
     /**
      * @param client the identity of clients that may see the response
      */
-    private record Asked(String client, RangeRequest request) {}
+    private record Asked(String client, RangeRequest request) {
+        /** An estimate of an entry's memory. */
+        long bytes(RangeResponse response) {
+            return (long) PAIR_BYTES * response.getKvsCount()
+                    + response.getSerializedSize()
+                    + request.getSerializedSize()
+                    + client.length();
+        }
+    }
 
     private final Map<Asked, RangeResponse> entries = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
@@ -49,15 +59,17 @@ final class RangeCache {
 
     synchronized void put(
             String client, RangeRequest request, RangeResponse response, long changesBefore) {
-        int size = response.getSerializedSize();
+        Asked asked = asked(client, request);
+        long size = asked.bytes(response);
         if (changesBefore != changes || size > MAX_ENTRY_BYTES) {
             return;
         }
-        RangeResponse old = entries.put(asked(client, request), response);
-        bytes += size - (old == null ? 0 : old.getSerializedSize());
+        RangeResponse old = entries.put(asked, response);
+        bytes += size - (old == null ? 0 : asked.bytes(old));
         Iterator<Map.Entry<Asked, RangeResponse>> oldest = entries.entrySet().iterator();
         while (entries.size() > MAX_ENTRIES || bytes > MAX_BYTES) {
-            bytes -= oldest.next().getValue().getSerializedSize();
+            var entry = oldest.next();
+            bytes -= entry.getKey().bytes(entry.getValue());
             oldest.remove();
         }
     }
@@ -79,7 +91,7 @@ final class RangeCache {
                     boolean touched =
                             begins(r.getKey(), key, end)
                                     && begins(key, r.getKey(), r.getRangeEnd());
-                    bytes -= touched ? entry.getValue().getSerializedSize() : 0;
+                    bytes -= touched ? entry.getKey().bytes(entry.getValue()) : 0;
                     return touched;
                 });
     }
@@ -98,7 +110,7 @@ final class RangeCache {
                 .removeIf(entry -> {
                     long read = entry.getKey().request().getRevision();
                     boolean gone = read > 0 && read < revision;
-                    bytes -= gone ? entry.getValue().getSerializedSize() : 0;
+                    bytes -= gone ? entry.getKey().bytes(entry.getValue()) : 0;
                     return gone;
                 });
     }

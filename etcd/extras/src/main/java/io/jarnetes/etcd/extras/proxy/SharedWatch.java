@@ -9,6 +9,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.WatchCreateRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchResponse;
+import io.jarnetes.etcd.rpc.wire.WatchPosition;
 import io.netty.channel.EventLoopGroup;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -45,7 +46,7 @@ final class SharedWatch {
     private final Runnable onEnd;
     private final Set<Watcher> watchers = new LinkedHashSet<>();
     private @Nullable ResponseHeader header;
-    private long nextRevision;
+    private final WatchPosition position;
     private @Nullable ClientCallStreamObserver<WatchRequest> call;
     private boolean ended;
 
@@ -53,15 +54,18 @@ final class SharedWatch {
      * @param request the request for the members
      * @param onEnd called when the watch has ended and nobody can join it any more
      */
-    SharedWatch(Members members, EventLoopGroup loops, WatchCreateRequest request, Runnable onEnd) {
+    SharedWatch(
+            Members members,
+            EventLoopGroup loops,
+            Context context,
+            WatchCreateRequest request,
+            Runnable onEnd) {
         this.members = members;
         this.loops = loops;
         this.request = request;
         this.onEnd = onEnd;
-        this.nextRevision = request.getStartRevision();
-        // Calls use the identity of the first client, but must not end together with that client's
-        // call.
-        this.context = Context.current().fork();
+        this.position = new WatchPosition(request.getStartRevision());
+        this.context = context;
     }
 
     /** Joins the watch; returns false if it has already ended. */
@@ -105,7 +109,7 @@ final class SharedWatch {
         if (ended) {
             return;
         }
-        WatchCreateRequest now = request.toBuilder().setStartRevision(nextRevision).build();
+        WatchCreateRequest now = request.toBuilder().setStartRevision(position.next()).build();
         WatchGrpc.newStub(members)
                 .watch(
                         new ClientResponseObserver<WatchRequest, WatchResponse>() {
@@ -142,13 +146,8 @@ final class SharedWatch {
             header = response.getHeader();
             if (response.getCreated() && !over && first) {
                 watchers.forEach(watcher -> watcher.created(response.getHeader()));
-                nextRevision = Math.max(nextRevision, header.getRevision() + 1);
             }
-            if (response.getEventsCount() > 0) {
-                long last =
-                        response.getEvents(response.getEventsCount() - 1).getKv().getModRevision();
-                nextRevision = Math.max(nextRevision, last + 1);
-            }
+            advance(response);
             if (!response.getCreated() || over) {
                 List.copyOf(watchers).forEach(watcher -> watcher.response(response));
             }
@@ -161,11 +160,26 @@ final class SharedWatch {
         }
     }
 
+    private void advance(WatchResponse response) {
+        long revision = response.getHeader().getRevision();
+        if (response.getCreated()) {
+            position.created(revision);
+        } else if (response.getEventsCount() > 0) {
+            position.delivered(response.getEventsList().getLast().getKv().getModRevision());
+        } else {
+            position.delivered(revision);
+        }
+    }
+
     /** Starts the watch again at another member, unless it was refused. */
     private void lost(Status status) {
         boolean refused =
                 switch (status.getCode()) {
-                    case UNAUTHENTICATED, PERMISSION_DENIED, INVALID_ARGUMENT, UNIMPLEMENTED ->
+                    case UNAUTHENTICATED,
+                            PERMISSION_DENIED,
+                            INVALID_ARGUMENT,
+                            UNIMPLEMENTED,
+                            RESOURCE_EXHAUSTED ->
                             true;
                     default -> false;
                 };

@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.extras.proxy;
 
+import com.google.protobuf.MessageLite;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Context;
@@ -9,8 +10,14 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.jarnetes.etcd.client.grpc.Endpoints;
 import io.jarnetes.etcd.client.grpc.MemberCall;
+import io.jarnetes.etcd.rpc.wire.Refusal;
 import io.jarnetes.etcd.rpc.wire.Timeouts;
+import io.jarnetes.etcd.server.budget.BufferSize;
+import io.jarnetes.etcd.server.budget.Share;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.Executor;
@@ -23,13 +30,17 @@ import org.jspecify.annotations.Nullable;
  * which it was made, and its listener runs in that context.
  */
 final class StubCall<Q, R> extends ClientCall<Q, R> {
+    private static final long RETRY_MILLIS = 50;
+
     private final Endpoints endpoints;
     private final MethodDescriptor<Q, R> method;
     private final CallOptions options;
+    private final @Nullable Forwarding forwarding;
+    private final @Nullable BufferSize size;
     private final Context context = Context.current();
     private final Context.CancellationListener onCancel = _ -> cancel("context canceled", null);
     private volatile @Nullable Listener<R> listener;
-    private volatile @Nullable MemberCall<Q, R> call;
+    private volatile Map<String, String> metadata = Map.of();
     private volatile boolean ready;
 
     // Only used on the event loop.
@@ -37,39 +48,71 @@ final class StubCall<Q, R> extends ClientCall<Q, R> {
     /** Bounded by the call's window, which isn't widened while responses wait here. */
     private final Queue<R> responses = new ArrayDeque<>();
 
+    /** The requests so far, for another attempt; null once the member has responded. */
+    private @Nullable List<Q> requests = new ArrayList<>();
+
+    private @Nullable MemberCall<Q, R> call;
+    private boolean halfClosed;
+    private int repeats;
+    private long waitingBytes;
     private long wanted;
     private @Nullable Status status;
     private boolean closed;
 
-    StubCall(Endpoints endpoints, MethodDescriptor<Q, R> method, CallOptions options) {
+    StubCall(
+            Endpoints endpoints,
+            MethodDescriptor<Q, R> method,
+            CallOptions options,
+            @Nullable Forwarding forwarding) {
         this.endpoints = endpoints;
         this.method = method;
         this.options = options;
+        this.forwarding = forwarding;
+        Share share = Members.share();
+        this.size = share == null ? null : new BufferSize(share);
     }
 
     @Override
     public void start(Listener<R> stub, Metadata headers) {
         listener = stub;
+        metadata = Members.forwarded(headers);
+        if (!endpoints.onLoop(this::attempt)) {
+            abort(Status.UNAVAILABLE.withDescription("the client is closed"));
+            return;
+        }
+        context.addListener(onCancel, Runnable::run);
+    }
+
+    private void attempt() {
+        if (closed) {
+            return;
+        }
         Deadline deadline = options.getDeadline();
         long timeout =
                 deadline == null ? Timeouts.NEVER : deadline.timeRemaining(TimeUnit.NANOSECONDS);
         call =
                 endpoints.start(
-                        method,
-                        null,
-                        new MemberCall.Options(timeout, Members.forwarded(headers)),
-                        new Events());
-        context.addListener(onCancel, Runnable::run);
-    }
-
-    private MemberCall<Q, R> started() {
-        return Objects.requireNonNull(call, "the call wasn't started");
+                        method, null, new MemberCall.Options(timeout, metadata), new Events());
+        Objects.requireNonNull(requests).forEach(call::send);
+        if (halfClosed) {
+            call.halfClose();
+        }
     }
 
     @Override
     public void sendMessage(Q message) {
         ready = false;
-        started().send(message);
+        Status refusal = forwarding == null ? null : forwarding.refusal((MessageLite) message);
+        endpoints.onLoop(refusal == null ? () -> send(message) : () -> abort(refusal));
+    }
+
+    private void send(Q message) {
+        if (requests != null) {
+            requests.add(message);
+        }
+        if (call != null) {
+            call.send(message);
+        }
     }
 
     @Override
@@ -79,7 +122,12 @@ final class StubCall<Q, R> extends ClientCall<Q, R> {
 
     @Override
     public void halfClose() {
-        started().halfClose();
+        endpoints.onLoop(() -> {
+            halfClosed = true;
+            if (call != null) {
+                call.halfClose();
+            }
+        });
     }
 
     @Override
@@ -87,7 +135,9 @@ final class StubCall<Q, R> extends ClientCall<Q, R> {
         endpoints.onLoop(() -> {
             wanted += count;
             deliver();
-            started().resume();
+            if (call != null) {
+                call.resume();
+            }
         });
     }
 
@@ -98,9 +148,10 @@ final class StubCall<Q, R> extends ClientCall<Q, R> {
     }
 
     private void abort(Status why) {
-        MemberCall<Q, R> open = call;
-        if (open != null && !closed) {
-            open.cancel("cancelled by the caller");
+        if (!closed) {
+            if (call != null) {
+                call.cancel("cancelled by the caller");
+            }
             responses.clear();
             status = why;
             deliver();
@@ -112,6 +163,7 @@ final class StubCall<Q, R> extends ClientCall<Q, R> {
         while (wanted > 0 && !responses.isEmpty()) {
             wanted--;
             R response = responses.remove();
+            waitingBytes -= ((MessageLite) response).getSerializedSize();
             tell(stub -> stub.onMessage(response));
         }
         Status last = status;
@@ -140,9 +192,22 @@ final class StubCall<Q, R> extends ClientCall<Q, R> {
     private final class Events implements MemberCall.Listener<R> {
         @Override
         public void onMessage(R response) {
+            if (requests != null && forwarding != null) {
+                forwarding.answered();
+            }
+            requests = null;
             if (!closed) {
                 responses.add(response);
+                waitingBytes += ((MessageLite) response).getSerializedSize();
                 deliver();
+            }
+        }
+
+        @Override
+        public void onArriving(long bytes) throws Refusal {
+            if (size != null) {
+                // The bytes and the parsed message are in memory together.
+                size.reserve(2 * bytes + waitingBytes);
             }
         }
 
@@ -161,8 +226,22 @@ final class StubCall<Q, R> extends ClientCall<Q, R> {
 
         @Override
         public void onClose(Status last, boolean sent) {
-            status = last;
-            deliver();
+            call = null;
+            if (size != null) {
+                size.set(0);
+            }
+            if (forwarding != null
+                    && requests != null
+                    && !endpoints.isClosed()
+                    && forwarding.repeats(method, last, sent, repeats)) {
+                repeats += sent ? 1 : 0;
+                endpoints
+                        .loop()
+                        .schedule(StubCall.this::attempt, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+            } else {
+                status = last;
+                deliver();
+            }
         }
     }
 }

@@ -11,12 +11,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** Forwards each connection to a member that accepts it. */
 final class TcpGateway implements AutoCloseable {
     private static final Duration DIAL_LIMIT = Duration.ofSeconds(10);
 
+    /** A connection takes about 40 KiB, so all together get a third of the heap. */
+    private static final long MAX_CONNECTIONS = Runtime.getRuntime().maxMemory() / (128 << 10);
+
+    private final AtomicInteger connections = new AtomicInteger();
     private final ServerSocket listener;
     private final Duration retryDelay;
     private final Log log;
@@ -63,6 +68,12 @@ final class TcpGateway implements AutoCloseable {
         while (!closed) {
             try {
                 Socket client = listener.accept();
+                if (connections.get() >= MAX_CONNECTIONS) {
+                    close(client);
+                    throw new IOException(
+                            "there are " + MAX_CONNECTIONS + " connections; raise -Xmx for more");
+                }
+                connections.incrementAndGet();
                 Thread.ofVirtual().start(() -> serve(client));
             } catch (IOException e) {
                 if (!closed) {
@@ -94,6 +105,7 @@ final class TcpGateway implements AutoCloseable {
             Thread.currentThread().interrupt();
         } finally {
             open.remove(client);
+            connections.decrementAndGet();
         }
     }
 

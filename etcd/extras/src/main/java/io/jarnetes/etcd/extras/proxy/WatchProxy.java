@@ -1,13 +1,19 @@
 package io.jarnetes.etcd.extras.proxy;
 
+import com.google.protobuf.ByteString;
+import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
+import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchCreateRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchResponse;
 import io.netty.channel.EventLoopGroup;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -38,6 +44,24 @@ final class WatchProxy extends WatchGrpc.WatchImplBase {
                 this, namespace, metrics, (ServerCallStreamObserver<WatchResponse>) client);
     }
 
+    /**
+     * Fails unless the current client may read the watch's keys now. A shared watch was checked
+     * only when it began, and the client's token or rights may have ended since.
+     */
+    CompletableFuture<RangeResponse> permit(WatchCreateRequest asked) {
+        ByteString all = ByteString.copyFrom(new byte[1]);
+        boolean empty = asked.getKey().isEmpty();
+        RangeRequest count =
+                RangeRequest.newBuilder()
+                        .setKey(empty ? all : asked.getKey())
+                        .setRangeEnd(empty ? all : asked.getRangeEnd())
+                        .setSerializable(true)
+                        .setCountOnly(true)
+                        .setLimit(1)
+                        .build();
+        return Registration.one(to -> KVGrpc.newStub(members).range(namespace.in(count), to));
+    }
+
     /** Joins an existing watch, or begins a new one. */
     SharedWatch join(WatchCreateRequest asked, SharedWatch.Watcher watcher) {
         WatchCreateRequest request =
@@ -49,7 +73,8 @@ final class WatchProxy extends WatchGrpc.WatchImplBase {
                         .clearFragment()
                         .build();
         if (request.getStartRevision() != 0) {
-            SharedWatch own = new SharedWatch(members, loops, request, () -> {});
+            SharedWatch own =
+                    new SharedWatch(members, loops, Context.current().fork(), request, () -> {});
             own.join(watcher);
             return own;
         }
@@ -58,7 +83,13 @@ final class WatchProxy extends WatchGrpc.WatchImplBase {
             SharedWatch watch =
                     shared.computeIfAbsent(
                             wanted,
-                            w -> new SharedWatch(members, loops, request, () -> shared.remove(w)));
+                            w ->
+                                    new SharedWatch(
+                                            members,
+                                            loops,
+                                            Members.sharedContext(),
+                                            request,
+                                            () -> shared.remove(w)));
             if (watch.join(watcher)) {
                 return watch;
             }

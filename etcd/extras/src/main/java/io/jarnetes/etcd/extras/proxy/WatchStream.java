@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.extras.proxy;
 
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -7,13 +8,21 @@ import io.jarnetes.etcd.proto.etcdserverpb.ResponseHeader;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchCreateRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchResponse;
+import io.jarnetes.etcd.rpc.wire.Refusal;
+import io.jarnetes.etcd.server.budget.Share;
+import io.jarnetes.etcd.server.v3rpc.call.Rpc;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** A client's stream of watches. */
+/**
+ * A client's stream of watches. A request is read only when the previous one is answered, because
+ * clients match the answers to their requests by order.
+ */
 final class WatchStream implements StreamObserver<WatchRequest> {
     /**
      * How much data may wait for a client that doesn't read. With more, its stream ends, and the
@@ -21,6 +30,11 @@ final class WatchStream implements StreamObserver<WatchRequest> {
      */
     private static final long MAX_UNREAD_BYTES = 16L << 20;
 
+    /** An estimate of the memory of a watch and its call to a member, without its keys. */
+    private static final int WATCH_BYTES = 2 << 10;
+
+    private final Executor loop = Context.current().fixedContextExecutor(Rpc.here());
+    private final Share share = Objects.requireNonNull(Members.share());
     private final WatchProxy proxy;
     private final Namespace namespace;
     private final ProxyMetrics metrics;
@@ -42,16 +56,25 @@ final class WatchStream implements StreamObserver<WatchRequest> {
         client.setOnCancelHandler(this::leave);
         client.setOnCloseHandler(this::leave);
         client.setOnReadyHandler(this::read);
+        client.disableAutoRequest();
+        client.request(1);
+    }
+
+    /** In a task of its own, because the caller may hold the lock of a watch. */
+    private void readNext() {
+        loop.execute(() -> client.request(1));
     }
 
     /** One watch of this stream. */
     private final class One implements SharedWatch.Watcher {
         private final long id;
         private final boolean progress;
+        private final long bytes;
         private volatile @Nullable SharedWatch watch;
         private volatile @Nullable ResponseHeader last;
 
-        One(long id, boolean progress) {
+        One(long id, boolean progress, long bytes) {
+            this.bytes = bytes;
             this.id = id;
             this.progress = progress;
         }
@@ -70,23 +93,31 @@ final class WatchStream implements StreamObserver<WatchRequest> {
                             .setWatchId(id)
                             .setCreated(true)
                             .build());
+            readNext();
         }
 
         @Override
         public void response(WatchResponse response) {
+            // A watch that was refused at its start has no id. At a later member, it just ends.
+            boolean refused = last == null;
             last = response.getHeader();
             if (response.getEventsCount() == 0 && !response.getCanceled() && !progress) {
                 return;
             }
-            // A watch that was refused at its start has no id.
-            boolean refused = response.getCreated();
+
             WatchResponse.Builder outer =
-                    response.toBuilder().setWatchId(refused ? -1 : id).clearEvents();
+                    response.toBuilder()
+                            .setWatchId(refused ? -1 : id)
+                            .setCreated(refused)
+                            .clearEvents();
             response.getEventsList().forEach(event -> outer.addEvents(namespace.out(event)));
             metrics.events.add(response.getEventsCount());
             send(outer.build());
             if (response.getCanceled()) {
                 remove(id);
+            }
+            if (refused) {
+                readNext();
             }
         }
 
@@ -99,34 +130,64 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     @Override
     public void onNext(WatchRequest request) {
         switch (request.getRequestUnionCase()) {
-            case CREATE_REQUEST -> create(request.getCreateRequest());
-            case CANCEL_REQUEST -> cancel(request.getCancelRequest().getWatchId());
+            case CREATE_REQUEST -> permit(request.getCreateRequest());
+            case CANCEL_REQUEST -> {
+                cancel(request.getCancelRequest().getWatchId());
+                readNext();
+            }
             // Like upstream's proxy, doesn't answer these requests.
-            case PROGRESS_REQUEST, REQUESTUNION_NOT_SET -> {}
+            case PROGRESS_REQUEST, REQUESTUNION_NOT_SET -> readNext();
         }
     }
 
-    private void create(WatchCreateRequest request) {
+    private void permit(WatchCreateRequest request) {
+        proxy.permit(request)
+                .whenCompleteAsync(
+                        (counted, failure) -> {
+                            try {
+                                if (failure == null) {
+                                    create(request);
+                                } else {
+                                    refuse(
+                                            ResponseHeader.getDefaultInstance(),
+                                            String.valueOf(
+                                                    Status.fromThrowable(failure)
+                                                            .getDescription()));
+                                }
+                            } catch (Refusal e) {
+                                refuse(counted.getHeader(), e.description());
+                            }
+                        },
+                        loop);
+    }
+
+    private void refuse(ResponseHeader header, String reason) {
+        send(
+                WatchResponse.newBuilder()
+                        .setHeader(header)
+                        .setWatchId(-1)
+                        .setCreated(true)
+                        .setCanceled(true)
+                        .setCancelReason(reason)
+                        .build());
+        readNext();
+    }
+
+    private void create(WatchCreateRequest request) throws Refusal {
         One one;
         synchronized (this) {
             long id = request.getWatchId();
             One other = id == 0 ? null : watches.get(id);
             if (other != null) {
-                send(
-                        WatchResponse.newBuilder()
-                                .setHeader(other.header())
-                                .setWatchId(-1)
-                                .setCreated(true)
-                                .setCanceled(true)
-                                .setCancelReason(
-                                        "mvcc: duplicate watch ID provided on the WatchStream")
-                                .build());
+                refuse(other.header(), "mvcc: duplicate watch ID provided on the WatchStream");
                 return;
             }
+            long bytes = WATCH_BYTES + 2L * request.getSerializedSize();
+            share.reserve(bytes);
             while (id == 0 && watches.containsKey(nextId)) {
                 nextId++;
             }
-            one = new One(id == 0 ? nextId++ : id, request.getProgressNotify());
+            one = new One(id == 0 ? nextId++ : id, request.getProgressNotify(), bytes);
             watches.put(one.id, one);
         }
         SharedWatch watch = proxy.join(request, one);
@@ -157,7 +218,11 @@ final class WatchStream implements StreamObserver<WatchRequest> {
     }
 
     private synchronized @Nullable One remove(long id) {
-        return watches.remove(id);
+        One one = watches.remove(id);
+        if (one != null) {
+            share.add(-one.bytes);
+        }
+        return one;
     }
 
     private synchronized void send(WatchResponse response) {

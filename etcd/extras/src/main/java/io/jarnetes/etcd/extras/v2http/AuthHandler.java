@@ -39,7 +39,11 @@ final class AuthHandler {
         if (allowed) {
             Thread.ofVirtual()
                     .name("etcd-v2-auth")
-                    .start(() -> answered(request, body, parts).write(reply));
+                    .start(() -> {
+                        if (!reply.share().isClosed()) {
+                            answered(request, body, parts).write(reply);
+                        }
+                    });
         }
     }
 

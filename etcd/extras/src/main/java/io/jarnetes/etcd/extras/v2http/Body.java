@@ -19,6 +19,11 @@ final class Body {
         kept.writeBytes(bytes);
     }
 
+    /** The array may be twice as large as its content. */
+    long heldBytes() {
+        return 2L * kept.size();
+    }
+
     boolean isTooLong() {
         return tooLong;
     }

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * in the query.
  */
 final class Form {
+    /** Go's limit. */
+    private static final int MAX_FIELDS = 10_000;
+
     private final Map<String, String> fields = new HashMap<>();
     private @Nullable String failure;
 
@@ -48,7 +51,12 @@ final class Form {
     }
 
     private void parse(String text) {
-        for (String pair : text.split("&", -1)) {
+        String[] pairs = text.split("&", MAX_FIELDS + 1);
+        if (pairs.length > MAX_FIELDS) {
+            fail("number of URL query parameters exceeded limit");
+            return;
+        }
+        for (String pair : pairs) {
             if (pair.contains(";")) {
                 fail("invalid semicolon separator in query");
                 continue;

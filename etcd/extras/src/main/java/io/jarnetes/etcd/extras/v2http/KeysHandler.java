@@ -48,9 +48,9 @@ final class KeysHandler {
             }
             String key = head.path().substring(KeyRequest.PATH.length());
             boolean recursive = asked.request().getRecursive();
-            CompletableFuture.supplyAsync(
-                            () -> access.mayUseKey(head, key, recursive),
-                            member.runtime().background())
+            member.runtime()
+                    .clientWork()
+                    .submit(reply.share(), () -> access.mayUseKey(head, key, recursive))
                     .thenAcceptAsync(
                             may -> {
                                 if (may) {
@@ -75,7 +75,7 @@ final class KeysHandler {
                 began.accept(watch(request, reply));
                 return;
             }
-            result(request)
+            result(request, reply)
                     .whenComplete((event, failure) -> {
                         if (failure == null) {
                             event(event, asked.quiet(), reply);
@@ -88,12 +88,11 @@ final class KeysHandler {
         }
     }
 
-    private CompletableFuture<V2Event> result(Request.Builder request) {
+    private CompletableFuture<V2Event> result(Request.Builder request, Reply reply) {
         boolean read = request.getMethod().equals("GET") || request.getMethod().equals("HEAD");
         if (read && !(request.getQuorum() && request.getMethod().equals("GET"))) {
             return request.getRecursive()
-                    ? CompletableFuture.supplyAsync(
-                            () -> read(request), member.runtime().background())
+                    ? member.runtime().clientWork().submit(reply.share(), () -> read(request))
                     : CompletableFuture.completedFuture(read(request));
         }
         return member.propose(read ? request.setMethod("QGET") : request);

@@ -50,9 +50,10 @@ final class MembersHandler {
             return;
         }
         member.runtime()
-                .background()
-                .execute(() -> {
-                    if (access.isRoot(request)) {
+                .clientWork()
+                .submit(reply.share(), () -> access.isRoot(request))
+                .thenAccept(root -> {
+                    if (root) {
                         permitted(request, body, reply);
                     } else {
                         V2Answer.message(401, "Insufficient credentials").write(reply);

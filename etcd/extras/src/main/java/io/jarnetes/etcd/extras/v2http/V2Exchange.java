@@ -24,6 +24,16 @@ final class V2Exchange implements Exchange {
     }
 
     @Override
+    public long bodyBytes() {
+        return body.heldBytes();
+    }
+
+    @Override
+    public boolean endsWithInput() {
+        return request.has("wait");
+    }
+
+    @Override
     public void answer(Reply reply) {
         api.answer(request, body, reply, this::began);
     }

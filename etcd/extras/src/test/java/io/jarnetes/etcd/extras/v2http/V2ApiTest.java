@@ -10,10 +10,13 @@ import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.server.config.MemberOptions;
+import io.jarnetes.etcd.server.exchange.HttpRequestHead;
+import io.jarnetes.etcd.storage.v2store.V2Exception;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -47,6 +50,17 @@ class V2ApiTest {
                 ApiTranscript.check(file, cluster);
             }
         });
+    }
+
+    @Test
+    void aFormWithTooManyFieldsIsRefused() {
+        var request =
+                new HttpRequestHead(
+                        "GET", "/v2/keys", "a&".repeat(10_000), Map.of(), Map.of(), null);
+        assertThatThrownBy(() -> Form.of(request, new Body()))
+                .isInstanceOfSatisfying(
+                        V2Exception.class,
+                        e -> assertThat(e.json()).contains("parameters exceeded limit"));
     }
 
     @Test

@@ -9,7 +9,7 @@ import java.util.Map;
  * one write for many of them.
  */
 public abstract class FrameWriter {
-    private static final int HEADER_BYTES = 9;
+
     private static final int FIRST_BYTES = 256;
 
     /** A larger array is dropped after use, because most connections are idle. */
@@ -125,11 +125,11 @@ public abstract class FrameWriter {
             // The socket can only say that it is full if it knows of these bytes.
             handOver();
         }
-        makeRoom(HEADER_BYTES);
+        makeRoom(Http2.FRAME_HEADER_BYTES);
         putInt(bytes, size, length << Byte.SIZE | type);
         bytes[size + Integer.BYTES] = (byte) flags;
         putInt(bytes, size + Integer.BYTES + 1, stream);
-        size += HEADER_BYTES;
+        size += Http2.FRAME_HEADER_BYTES;
     }
 
     /** Writes what was collected. */

@@ -31,6 +31,7 @@ public final class Http2 {
     public static final int CANCEL = 8;
 
     // Sizes
+    public static final int FRAME_HEADER_BYTES = 9;
     public static final int SETTING_BYTES = 6;
     public static final int DEFAULT_WINDOW_BYTES = 65_535;
     public static final int DEFAULT_TABLE_BYTES = 4096;
@@ -39,8 +40,8 @@ public final class Http2 {
     /** The size of a frame's payload that every implementation accepts. */
     public static final int MAX_PAYLOAD_BYTES = 16_384;
 
-    /** The same limit as in Go's gRPC. Tokens of identity providers can be long. */
-    public static final int MAX_HEADER_BYTES = 16 << 20;
+    /** The limit of Go's HTTP server, which serves upstream's ports with TLS. */
+    public static final int MAX_HEADER_BYTES = 1 << 20;
 
     private Http2() {}
 }

@@ -14,9 +14,13 @@ import org.jspecify.annotations.Nullable;
 public final class IncomingMessages {
     private record Message(byte[] bytes, boolean compressed) {}
 
+    /** The objects around a message's bytes. */
+    private static final int OVERHEAD_BYTES = 48;
+
     private final int maxBytes;
     private final boolean gzip;
     private final Queue<Message> whole = new ArrayDeque<>(1);
+    private long wholeBytes;
 
     // The message that is being read: its prefix of a flag and a length, and then its body.
     private long prefix;
@@ -88,6 +92,7 @@ public final class IncomingMessages {
         body = bytes;
         if (bodyRead == length) {
             whole.add(new Message(bytes, flag() == 1));
+            wholeBytes += OVERHEAD_BYTES + length;
             prefix = prefixRead = bodyRead = 0;
             body = null;
         }
@@ -100,12 +105,30 @@ public final class IncomingMessages {
         }
     }
 
+    /** The memory of all messages that weren't taken, complete or not. */
+    public long heldBytes() {
+        return wholeBytes + (body == null ? 0 : body.length);
+    }
+
+    /** The full length of the message that is arriving; 0 between messages. */
+    public long announcedBytes() {
+        return prefixRead == Framing.PREFIX_BYTES ? length() : 0;
+    }
+
+    /** Drops everything, after the call has ended. */
+    public void discard() {
+        whole.clear();
+        wholeBytes = prefix = prefixRead = bodyRead = 0;
+        body = null;
+    }
+
     public boolean isEmpty() {
         return whole.isEmpty();
     }
 
     public byte[] take() throws Refusal {
         Message message = whole.remove();
+        wholeBytes -= OVERHEAD_BYTES + message.bytes().length;
         return message.compressed() ? decompress(message.bytes()) : message.bytes();
     }
 

@@ -37,7 +37,7 @@ public final class KvExecutor {
      */
     public RangeResponse range(RangeRequest request) {
         try (ReadTxn txn = mvcc.read()) {
-            return RangeExecutor.range(txn, request, rules).message();
+            return ResponseRoom.within(RangeExecutor.range(txn, request, rules)::message);
         }
     }
 
@@ -72,13 +72,13 @@ public final class KvExecutor {
             }
         }
         try (WriteTxn txn = mvcc.write()) {
-            return put(txn, request);
+            return ResponseRoom.within(room -> put(txn, request, room));
         }
     }
 
     DeleteRangeResponse deleteRange(DeleteRangeRequest request) {
         try (WriteTxn txn = mvcc.write()) {
-            return deleteRange(txn, request);
+            return ResponseRoom.within(room -> deleteRange(txn, request, room));
         }
     }
 
@@ -129,7 +129,7 @@ public final class KvExecutor {
         return txn.range(key, RangeOptions.LATEST).kvs();
     }
 
-    static PutResponse put(WriteTxn txn, PutRequest request) {
+    static PutResponse put(WriteTxn txn, PutRequest request, ResponseRoom room) {
         PutResponse.Builder response = PutResponse.newBuilder();
         byte[] value = request.getValue().toByteArray();
         long lease = request.getLease();
@@ -139,7 +139,7 @@ public final class KvExecutor {
                 KeyValue was = previous.getFirst();
                 value = request.getIgnoreValue() ? was.value() : value;
                 lease = request.getIgnoreLease() ? was.lease() : lease;
-                if (request.getPrevKv()) {
+                if (request.getPrevKv() && room.take(was.value().length)) {
                     response.setPrevKv(Messages.keyValue(was));
                 }
             }
@@ -148,13 +148,12 @@ public final class KvExecutor {
         return response.setHeader(Messages.revision(revision)).build();
     }
 
-    static DeleteRangeResponse deleteRange(WriteTxn txn, DeleteRangeRequest request) {
+    static DeleteRangeResponse deleteRange(
+            WriteTxn txn, DeleteRangeRequest request, ResponseRoom room) {
         DeleteRangeResponse.Builder response = DeleteRangeResponse.newBuilder();
         KeyRange range = Messages.range(request.getKey(), request.getRangeEnd());
         if (request.getPrevKv()) {
-            for (KeyValue kv : txn.range(range, RangeOptions.LATEST).kvs()) {
-                response.addPrevKvs(Messages.keyValue(kv));
-            }
+            room.copy(txn.stored(range, RangeOptions.LATEST).kvs(), false, response::addPrevKvs);
         }
         DeleteResult result = txn.deleteRange(range);
         return response.setDeleted(result.deleted())

@@ -17,15 +17,13 @@ import java.util.List;
 public record RangeAnswer(
         List<StoredKeyValue> kvs, boolean keysOnly, long revision, boolean more, long count) {
     /** A copy that stays valid. */
-    RangeResponse message() {
+    RangeResponse message(ResponseRoom room) {
         RangeResponse.Builder response =
                 RangeResponse.newBuilder()
                         .setHeader(Messages.revision(revision))
                         .setMore(more)
                         .setCount(count);
-        for (StoredKeyValue kv : kvs) {
-            response.addKvs(Messages.keyValue(keysOnly ? kv.withoutValue() : kv.keyValue()));
-        }
+        room.copy(kvs, keysOnly, response::addKvs);
         return response.build();
     }
 }

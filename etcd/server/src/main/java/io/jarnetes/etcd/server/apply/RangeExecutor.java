@@ -16,7 +16,7 @@ import java.util.List;
 /**
  * Executes a range with its filters, sorting and limit, like the upstream version that is followed.
  */
-final class RangeExecutor {
+public final class RangeExecutor {
     private RangeExecutor() {}
 
     /**
@@ -36,9 +36,9 @@ final class RangeExecutor {
 
     static RangeAnswer range(ReadTxn txn, RangeRequest request, ApplyRules rules) {
         boolean filtered = isFiltered(request);
-        boolean all = filtered || request.getSortOrder() != SortOrder.NONE;
+
         // Read one key more than requested, to find out whether there are more.
-        long limit = all || request.getLimit() <= 0 ? 0 : request.getLimit() + 1;
+        long limit = ignoresLimit(request) || request.getLimit() <= 0 ? 0 : request.getLimit() + 1;
         StoredRange found =
                 txn.stored(
                         Messages.range(request.getKey(), request.getRangeEnd()),
@@ -68,6 +68,11 @@ final class RangeExecutor {
         return rules == ApplyRules.V3_7
                 && request.getKeysOnly()
                 && request.getSortTarget() != SortTarget.VALUE;
+    }
+
+    /** Whether all keys of the range are read, whatever its limit is. */
+    public static boolean ignoresLimit(RangeRequest request) {
+        return isFiltered(request) || request.getSortOrder() != SortOrder.NONE;
     }
 
     static boolean isFiltered(RangeRequest request) {

@@ -24,6 +24,8 @@ public enum ServerError {
     REQUEST_TOO_LARGE("etcdserver: request is too large"),
     NO_SPACE("etcdserver: mvcc: database space exceeded"),
     TOO_MANY_REQUESTS("etcdserver: too many requests"),
+    RESPONSE_TOO_LARGE(
+            "etcdserver: the request was executed, but its response is too large for the server's memory"),
     UNHEALTHY("etcdserver: unhealthy cluster"),
     CORRUPT("etcdserver: corrupt cluster"),
     BAD_LEADER_TRANSFEREE("etcdserver: bad leader transferee"),

@@ -17,6 +17,7 @@ import io.jarnetes.etcd.storage.mvcc.WriteTxn;
 import io.jarnetes.etcd.storage.mvcc.kv.KeyRange;
 import io.jarnetes.etcd.storage.mvcc.kv.KeyValue;
 import io.jarnetes.etcd.storage.mvcc.kv.MvccException;
+import io.jarnetes.etcd.storage.mvcc.kv.StoredKeyValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -48,17 +49,18 @@ record TxnPlan(boolean succeeded, List<RequestOp> ops, List<TxnPlan> nested) {
     }
 
     private static boolean holds(ReadTxn before, Compare compare) {
-        List<KeyValue> kvs =
-                before.range(
+        List<StoredKeyValue> kvs =
+                before.stored(
                                 Messages.range(compare.getKey(), compare.getRangeEnd()),
-                                new RangeOptions(
-                                        0, 0, false, compare.getTarget() != CompareTarget.VALUE))
+                                RangeOptions.LATEST)
                         .kvs();
+        boolean ofValue = compare.getTarget() == CompareTarget.VALUE;
         if (kvs.isEmpty()) {
             // A compare with the value of a missing key always fails, whatever the operator.
-            return compare.getTarget() != CompareTarget.VALUE && holds(MISSING, compare);
+            return !ofValue && holds(MISSING, compare);
         }
-        return kvs.stream().allMatch(kv -> holds(kv, compare));
+        return kvs.stream()
+                .allMatch(kv -> holds(ofValue ? kv.keyValue() : kv.withoutValue(), compare));
     }
 
     private static boolean holds(KeyValue kv, Compare compare) {
@@ -152,10 +154,12 @@ record TxnPlan(boolean succeeded, List<RequestOp> ops, List<TxnPlan> nested) {
 
     /** Executes the plan; {@code txn} must be a {@link WriteTxn} if anything is written. */
     TxnResponse execute(ReadTxn txn, ApplyRules rules) {
-        return operations(txn, rules).setHeader(Messages.revision(txn.revision())).build();
+        return ResponseRoom.within(room -> operations(txn, rules, room))
+                .setHeader(Messages.revision(txn.revision()))
+                .build();
     }
 
-    private TxnResponse.Builder operations(ReadTxn txn, ApplyRules rules) {
+    private TxnResponse.Builder operations(ReadTxn txn, ApplyRules rules, ResponseRoom room) {
         TxnResponse.Builder response = TxnResponse.newBuilder().setSucceeded(succeeded);
         int next = 0;
         for (RequestOp op : ops) {
@@ -163,17 +167,20 @@ record TxnPlan(boolean succeeded, List<RequestOp> ops, List<TxnPlan> nested) {
             switch (op.getRequestCase()) {
                 case REQUEST_RANGE ->
                         answer.setResponseRange(
-                                RangeExecutor.range(txn, op.getRequestRange(), rules).message());
+                                RangeExecutor.range(txn, op.getRequestRange(), rules)
+                                        .message(room));
                 case REQUEST_PUT ->
-                        answer.setResponsePut(KvExecutor.put((WriteTxn) txn, op.getRequestPut()));
+                        answer.setResponsePut(
+                                KvExecutor.put((WriteTxn) txn, op.getRequestPut(), room));
                 case REQUEST_DELETE_RANGE ->
                         answer.setResponseDeleteRange(
-                                KvExecutor.deleteRange((WriteTxn) txn, op.getRequestDeleteRange()));
+                                KvExecutor.deleteRange(
+                                        (WriteTxn) txn, op.getRequestDeleteRange(), room));
                 case REQUEST_TXN ->
                         // Upstream leaves the header of an inner transaction empty.
                         answer.setResponseTxn(
                                 nested.get(next++)
-                                        .operations(txn, rules)
+                                        .operations(txn, rules, room)
                                         .setHeader(ResponseHeader.getDefaultInstance()));
                 case REQUEST_NOT_SET -> {}
             }

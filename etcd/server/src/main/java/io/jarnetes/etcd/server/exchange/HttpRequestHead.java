@@ -1,7 +1,6 @@
 package io.jarnetes.etcd.server.exchange;
 
 import io.netty.channel.ChannelPipeline;
-import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.ssl.SslHandler;
 import java.util.ArrayList;
@@ -9,6 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -28,21 +29,56 @@ public record HttpRequestHead(
         Map<String, String> headers,
         @Nullable SSLSession session) {
 
-    public static HttpRequestHead of(HttpRequest request, ChannelPipeline pipeline) {
-        QueryStringDecoder uri = new QueryStringDecoder(request.uri());
+    private static final int OBJECT_BYTES = 128;
+    private static final Pattern BAD_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
+    private static final Pattern ORIGIN = Pattern.compile("^https?://[^/?]*");
+
+    /**
+     * @param target the path and the query, or a whole URL
+     * @throws IllegalArgumentException if the path has an invalid escape
+     */
+    public static HttpRequestHead of(
+            String method,
+            String target,
+            Iterable<Map.Entry<String, String>> fields,
+            ChannelPipeline pipeline) {
+        QueryStringDecoder uri = new QueryStringDecoder(ORIGIN.matcher(target).replaceFirst(""));
         Map<String, String> headers = new HashMap<>();
-        request.headers()
-                .forEach(header ->
-                        headers.putIfAbsent(
-                                header.getKey().toLowerCase(Locale.ROOT), header.getValue()));
+        fields.forEach(header ->
+                headers.putIfAbsent(header.getKey().toLowerCase(Locale.ROOT), header.getValue()));
         SslHandler tls = pipeline.get(SslHandler.class);
         return new HttpRequestHead(
-                request.method().name(),
+                method,
                 uri.path(),
                 uri.rawQuery(),
-                uri.parameters(),
+                parameters(uri),
                 headers,
                 tls == null ? null : tls.engine().getSession());
+    }
+
+    /** Like Go, leaves out the parameters that have an invalid escape. */
+    private static Map<String, List<String>> parameters(QueryStringDecoder uri) {
+        if (!BAD_ESCAPE.matcher(uri.rawQuery()).find()) {
+            return uri.parameters();
+        }
+        String valid =
+                Pattern.compile("&")
+                        .splitAsStream(uri.rawQuery())
+                        .filter(BAD_ESCAPE.asPredicate().negate())
+                        .collect(Collectors.joining("&"));
+        return new QueryStringDecoder(valid, false).parameters();
+    }
+
+    /** An estimate of its memory. */
+    public long bytes() {
+        long bytes = method.length() + path.length() + 2L * rawQuery.length();
+        for (List<String> values : query.values()) {
+            bytes += (long) OBJECT_BYTES * values.size();
+        }
+        for (Map.Entry<String, String> header : headers.entrySet()) {
+            bytes += OBJECT_BYTES + header.getKey().length() + header.getValue().length();
+        }
+        return bytes;
     }
 
     /** The same with another method and other headers. */

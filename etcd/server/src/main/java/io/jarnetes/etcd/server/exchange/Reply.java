@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.exchange;
 
+import io.jarnetes.etcd.server.budget.Share;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.Map;
 
@@ -7,6 +8,9 @@ import java.util.Map;
 public interface Reply {
     /** The connection's event loop. */
     EventExecutor loop();
+
+    /** The memory of the request; closed when the response is written or the client has gone. */
+    Share share();
 
     void whole(int status, Map<String, String> headers, byte[] json);
 
@@ -17,7 +21,7 @@ public interface Reply {
 
     void end();
 
-    /** Called on the event loop when everything that the client has sent is processed. */
+    /** Called on the event loop when the service may have taken some of the client's messages. */
     default void taken() {}
 
     /** Whether the client reads the lines fast enough. */

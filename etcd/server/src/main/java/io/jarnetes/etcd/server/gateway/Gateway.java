@@ -7,6 +7,7 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
+import io.jarnetes.etcd.rpc.MetadataKeys;
 import io.jarnetes.etcd.rpc.wire.Framing;
 import io.jarnetes.etcd.rpc.wire.Refusal;
 import io.jarnetes.etcd.rpc.wire.Timeouts;
@@ -15,7 +16,6 @@ import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.exchange.Reply;
 import io.jarnetes.text.BadJsonException;
 import io.jarnetes.text.JsonScanner;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +28,7 @@ public final class Gateway {
 
     private final List<ServerServiceDefinition> services;
     private final int maxMessageBytes;
+    private final Dialect dialect;
     private volatile @Nullable Map<String, Method> methods;
 
     /** A method, and the types of its messages. */
@@ -42,8 +43,9 @@ public final class Gateway {
      * @param services with their interceptors
      * @param maxMessageBytes the largest size of a request in protobuf's format
      */
-    public Gateway(List<ServerServiceDefinition> services, int maxMessageBytes) {
+    public Gateway(List<ServerServiceDefinition> services, int maxMessageBytes, Dialect dialect) {
         this.services = services;
+        this.dialect = dialect;
         this.maxMessageBytes = maxMessageBytes;
     }
 
@@ -76,14 +78,11 @@ public final class Gateway {
         GatewayRequest request = request(head);
         Method method = methods().get(request.path());
         if (method == null) {
-            fail(reply, Status.NOT_FOUND.withDescription("Not Found"));
+            dialect.notFound(reply);
             return null;
         }
-        return new GatewaySocket(
-                call(method, request, reply),
-                method.input(),
-                method.streamsRequests(),
-                maxTextBytes());
+        RequestText text = new RequestText(method, maxTextBytes(), reply.share());
+        return new GatewaySocket(call(method, request, text, reply), text);
     }
 
     private Map<String, Method> methods() {
@@ -131,14 +130,14 @@ public final class Gateway {
      *
      * @return the receiver of the client's later events; null if the response is already complete
      */
-    @Nullable GatewayClient handle(GatewayRequest request, Reply reply) {
+    @Nullable GatewayCall<?, ?> handle(GatewayRequest request, Reply reply) {
         Method method = methods().get(request.path());
         if (method == null) {
-            fail(reply, Status.NOT_FOUND.withDescription("Not Found"));
+            dialect.notFound(reply);
             return null;
         }
         if (!request.method().equals("POST")) {
-            fail(reply, Status.UNIMPLEMENTED.withDescription("Method Not Allowed"));
+            dialect.wrongMethod(reply);
             return null;
         }
         String timeout = request.headers().getOrDefault("grpc-timeout", "");
@@ -146,29 +145,29 @@ public final class Gateway {
         try {
             nanos = Timeouts.parse(timeout);
         } catch (Refusal e) {
-            fail(
+            dialect.fail(
                     reply,
                     Status.INVALID_ARGUMENT.withDescription("invalid grpc-timeout: " + timeout));
             return null;
         }
-        GatewayClient client =
+        var call =
                 method.streamsRequests()
                         ? streamed(method, request, reply)
                         : single(method, request, reply);
-        if (client != null && !timeout.isEmpty()) {
-            client.limit(reply, nanos);
+        if (call != null && !timeout.isEmpty()) {
+            call.limit(nanos);
         }
-        return client;
+        return call;
     }
 
-    private @Nullable GatewayClient single(Method method, GatewayRequest request, Reply reply) {
+    private @Nullable GatewayCall<?, ?> single(Method method, GatewayRequest request, Reply reply) {
         DynamicMessage message;
         try {
             message = first(method.input(), request.body().text());
         } catch (BadJsonException e) {
             // The request is too large only if its end was dropped. Otherwise it is simply invalid.
             boolean cut = request.body().isEndless() && e.isIncomplete();
-            fail(
+            dialect.fail(
                     reply,
                     cut
                             ? tooLarge(request.body().length())
@@ -177,38 +176,23 @@ public final class Gateway {
         }
         long size = message.getSerializedSize() + request.body().cutBytes();
         if (size > maxMessageBytes) {
-            fail(reply, tooLarge(size));
+            dialect.fail(reply, tooLarge(size));
             return null;
         }
-        GatewayClient client = call(method, request, reply);
-        client.call().send(message);
-        client.call().halfClose();
-        return client;
+        return call(method, request, new GatewayCall.OneRequest(message), reply);
     }
 
-    /**
-     * Handles a body that may contain several requests. Like upstream, stops at the first invalid
-     * one without an error.
-     */
-    private @Nullable GatewayClient streamed(Method method, GatewayRequest request, Reply reply) {
+    /** Handles a body that may contain several requests. */
+    private @Nullable GatewayCall<?, ?> streamed(
+            Method method, GatewayRequest request, Reply reply) {
         if (request.body().cutBytes() > 0) {
-            new LineResponses(method.output(), reply).closed(tooLarge(size(method, request)));
+            new LineResponses(method.output(), reply, dialect)
+                    .closed(tooLarge(size(method, request)));
             return null;
         }
-        GatewayClient client = call(method, request, reply);
-        byte[] text = request.body().text();
-        try {
-            int at = JsonScanner.skipSpace(text, 0);
-            while (at < text.length) {
-                int end = JsonScanner.end(text, at);
-                client.call().send(JsonRequests.parse(method.input(), text, at));
-                at = JsonScanner.skipSpace(text, end);
-            }
-        } catch (BadJsonException e) {
-            // The stream continues with the earlier requests.
-        }
-        client.call().halfClose();
-        return client;
+        RequestText text = new RequestText(method, maxTextBytes(), reply.share());
+        text.set(request.body().text());
+        return call(method, request, text, reply);
     }
 
     /** The size that the first request would have in protobuf's format. */
@@ -235,14 +219,14 @@ public final class Gateway {
         return Status.RESOURCE_EXHAUSTED.withDescription(Framing.tooLarge(size, maxMessageBytes));
     }
 
-    private static GatewayClient call(Method method, GatewayRequest request, Reply reply) {
+    private GatewayCall<?, ?> call(
+            Method method, GatewayRequest request, GatewayCall.Requests requests, Reply reply) {
         GatewayCall.Responses responses =
                 method.streamsResponses()
-                        ? new LineResponses(method.output(), reply)
-                        : new SingleResponse(method.output(), reply);
-        return new GatewayClient(
-                GatewayCall.start(method.definition(), metadata(request), reply, responses),
-                responses);
+                        ? new LineResponses(method.output(), reply, dialect)
+                        : new SingleResponse(method.output(), reply, dialect);
+        return GatewayCall.start(
+                method.definition(), metadata(request), reply, requests, responses);
     }
 
     /**
@@ -251,26 +235,15 @@ public final class Gateway {
      */
     private static Metadata metadata(GatewayRequest request) {
         Metadata metadata = new Metadata();
-        request.headers()
-                .forEach((name, value) -> {
-                    boolean prefixed = name.startsWith(METADATA_PREFIX);
-                    if ((prefixed || name.equals("authorization")) && !name.endsWith("-bin")) {
-                        String key = prefixed ? name.substring(METADATA_PREFIX.length()) : name;
-                        metadata.put(Metadata.Key.of(key, Metadata.ASCII_STRING_MARSHALLER), value);
-                    }
-                });
+        for (Metadata.Key<String> key : MetadataKeys.ALL) {
+            String value = request.headers().get(METADATA_PREFIX + key.name());
+            if (value == null && key.equals(MetadataKeys.AUTHORIZATION)) {
+                value = request.headers().get(key.name());
+            }
+            if (value != null) {
+                metadata.put(key, value);
+            }
+        }
         return metadata;
-    }
-
-    static void fail(Reply reply, Status status) {
-        reply.whole(
-                HttpStatuses.of(status.getCode()),
-                HttpStatuses.headers(status),
-                JsonResponses.error(status.getCode().value(), text(status), false)
-                        .getBytes(StandardCharsets.UTF_8));
-    }
-
-    static String text(Status status) {
-        return status.getDescription() == null ? "" : status.getDescription();
     }
 }

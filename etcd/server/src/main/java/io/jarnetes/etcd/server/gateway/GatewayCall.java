@@ -9,14 +9,21 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
+import io.jarnetes.etcd.rpc.GrpcStatus;
+import io.jarnetes.etcd.rpc.wire.Refusal;
+import io.jarnetes.etcd.rpc.wire.Timeouts;
+import io.jarnetes.etcd.server.budget.BufferSize;
+import io.jarnetes.etcd.server.budget.Share;
 import io.jarnetes.etcd.server.exchange.Reply;
+import io.jarnetes.etcd.server.grpc.CallAttributes;
+import io.netty.buffer.ByteBufOutputStream;
+import io.netty.buffer.Unpooled;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.util.ArrayDeque;
-import java.util.Queue;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,13 +32,42 @@ import org.jspecify.annotations.Nullable;
  * requests only when it asks for them, and all events come one after the other on the connection's
  * event loop.
  */
-final class GatewayCall<Q, R> extends ServerCall<Q, R> {
+final class GatewayCall<Q, R> extends ServerCall<Q, R> implements CallAttributes.WithShare {
+    /** Gives the requests one after the other, on the event loop. */
+    interface Requests {
+        /** Null if there is none at present. */
+        @Nullable DynamicMessage next();
+
+        boolean isEnded();
+    }
+
+    /** The only request of a call. */
+    static final class OneRequest implements Requests {
+        private @Nullable DynamicMessage request;
+
+        OneRequest(DynamicMessage request) {
+            this.request = request;
+        }
+
+        @Override
+        public @Nullable DynamicMessage next() {
+            DynamicMessage next = request;
+            request = null;
+            return next;
+        }
+
+        @Override
+        public boolean isEnded() {
+            return request == null;
+        }
+    }
+
     /** Receives the responses one after the other, on any thread. */
     interface Responses {
-        /**
-         * @param message the response's bytes
-         */
-        void message(byte[] message);
+        /** Converts a response from protobuf's format. */
+        byte[] json(byte[] message);
+
+        void send(byte[] json);
 
         void closed(Status status);
 
@@ -44,18 +80,20 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
     private final Context.CancellableContext context = Context.ROOT.withCancellation();
 
     // Only used on the event loop.
-    private final Queue<Q> requests = new ArrayDeque<>();
+    private final Requests requests;
     private @Nullable Listener<Q> listener;
     private int wanted;
-    private boolean halfClosed;
+
     private boolean toldHalfClosed;
     private boolean ended;
 
     private volatile boolean cancelled;
 
-    private GatewayCall(MethodDescriptor<Q, R> method, Reply reply, Responses responses) {
+    private GatewayCall(
+            MethodDescriptor<Q, R> method, Reply reply, Requests requests, Responses responses) {
         this.method = method;
         this.reply = reply;
+        this.requests = requests;
         this.responses = responses;
     }
 
@@ -64,9 +102,10 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
             ServerMethodDefinition<Q, R> definition,
             Metadata headers,
             Reply reply,
+            Requests requests,
             Responses responses) {
         GatewayCall<Q, R> call =
-                new GatewayCall<>(definition.getMethodDescriptor(), reply, responses);
+                new GatewayCall<>(definition.getMethodDescriptor(), reply, requests, responses);
         call.context.run(
                 () -> call.listener = definition.getServerCallHandler().startCall(call, headers));
         call.event(Listener::onReady);
@@ -76,22 +115,22 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
 
     // Actions of the client, on the event loop
 
-    void send(DynamicMessage message) {
-        requests.add(method.parseRequest(new ByteArrayInputStream(message.toByteArray())));
-        deliver();
+    /** Ends the call after this time, unless it has ended before. */
+    void limit(long nanos) {
+        Future<?> timer =
+                reply.loop().schedule(() -> fail(Timeouts.exceeded()), nanos, TimeUnit.NANOSECONDS);
+        reply.share().onClose(() -> timer.cancel(false));
     }
 
-    /** Requests that the service hasn't taken yet. */
-    int waiting() {
-        return requests.size();
-    }
-
-    void halfClose() {
-        halfClosed = true;
-        deliver();
+    /** For any thread. */
+    private void fail(Refusal why) {
+        cancelled = true;
+        responses.closed(GrpcStatus.of(why));
+        reply.loop().execute(this::cancel);
     }
 
     void ready() {
+        deliver();
         event(Listener::onReady);
     }
 
@@ -111,19 +150,19 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
         }
     }
 
-    private void deliver() {
-        if (listener == null) {
-            return;
-        }
-        while (wanted > 0 && !requests.isEmpty()) {
+    /** Passes on the requests that the service wants, as long as the client reads the responses. */
+    void deliver() {
+        while (wanted > 0 && !ended && responses.isReady()) {
+            DynamicMessage message = requests.next();
+            if (message == null) {
+                break;
+            }
             wanted--;
-            Q request = requests.remove();
+            Q request = method.parseRequest(new ByteArrayInputStream(message.toByteArray()));
             event(to -> to.onMessage(request));
         }
-        if (requests.isEmpty()) {
-            reply.taken();
-        }
-        if (halfClosed && requests.isEmpty() && !toldHalfClosed) {
+        reply.taken();
+        if (requests.isEnded() && !toldHalfClosed) {
             toldHalfClosed = true;
             event(Listener::onHalfClose);
         }
@@ -149,17 +188,32 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
      */
     @Override
     public void sendMessage(R message) {
+        if (cancelled) {
+            return;
+        }
         try (InputStream in = method.streamResponse(message)) {
-            if (in instanceof Drainable drainable) {
-                ByteArrayOutputStream bytes = new ByteArrayOutputStream(in.available());
-                drainable.drainTo(bytes);
-                responses.message(bytes.toByteArray());
-            } else {
-                responses.message(in.readAllBytes());
-            }
+            // The message and its JSON are in memory together.
+            BufferSize room = new BufferSize(reply.share());
+            room.reserve(in.available() * 5L / 2);
+            byte[] json = responses.json(bytes(in));
+            room.set(0);
+            responses.send(json);
+        } catch (Refusal e) {
+            fail(e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static byte[] bytes(InputStream in) throws IOException {
+        byte[] bytes = new byte[in.available()];
+        ((Drainable) in).drainTo(new ByteBufOutputStream(Unpooled.wrappedBuffer(bytes).clear()));
+        return bytes;
+    }
+
+    @Override
+    public Share share() {
+        return reply.share();
     }
 
     @Override

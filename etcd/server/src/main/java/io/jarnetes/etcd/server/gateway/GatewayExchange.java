@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class GatewayExchange implements Exchange {
     private final Gateway gateway;
     private final GatewayRequest request;
-    private @Nullable GatewayClient client;
+    private @Nullable GatewayCall<?, ?> call;
 
     GatewayExchange(Gateway gateway, GatewayRequest request) {
         this.gateway = gateway;
@@ -22,21 +22,31 @@ final class GatewayExchange implements Exchange {
     }
 
     @Override
+    public long bodyBytes() {
+        return request.body().heldBytes();
+    }
+
+    @Override
+    public boolean endsWithInput() {
+        return true;
+    }
+
+    @Override
     public void answer(Reply reply) {
-        client = gateway.handle(request, reply);
+        call = gateway.handle(request, reply);
     }
 
     @Override
     public void ready() {
-        if (client != null) {
-            client.ready();
+        if (call != null) {
+            call.ready();
         }
     }
 
     @Override
     public void gone() {
-        if (client != null) {
-            client.gone();
+        if (call != null) {
+            call.cancel();
         }
     }
 }

@@ -30,14 +30,4 @@ final class HttpStatuses {
             case UNKNOWN, INTERNAL, DATA_LOSS -> 500;
         };
     }
-
-    static Map<String, String> headers(Status failure) {
-        return failure.getCode() == Status.Code.UNAUTHENTICATED
-                ? Map.of(
-                        "Content-Type",
-                        "application/json",
-                        "WWW-Authenticate",
-                        Gateway.text(failure))
-                : Map.of("Content-Type", "application/json");
-    }
 }

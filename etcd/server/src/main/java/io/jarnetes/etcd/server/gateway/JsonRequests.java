@@ -40,9 +40,13 @@ final class JsonRequests {
                     "(?<sign>-?)(?<whole>0|[1-9][0-9]*)(\\.(?<part>[0-9]+))?"
                             + "([eE](?<exponent>[-+]?[0-9]{1,9}))?");
 
+    /** An element takes hundreds of bytes in memory, even if its JSON has only two. */
+    private static final int MAX_ELEMENTS = 100_000;
+
     private final byte[] text;
     private final int start;
     private int at;
+    private int elements;
 
     private JsonRequests(byte[] text, int start) {
         this.text = text;
@@ -132,6 +136,10 @@ final class JsonRequests {
         }
         at++;
         while (peek() != ']') {
+            if (++elements > MAX_ELEMENTS) {
+                throw new BadJsonException(
+                        "the lists of a request may have at most " + MAX_ELEMENTS + " elements");
+            }
             if (text[at] == ',') {
                 at++;
             }

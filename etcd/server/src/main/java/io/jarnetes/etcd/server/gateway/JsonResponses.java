@@ -10,12 +10,16 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.function.Consumer;
 
 /**
  * Writes messages as JSON, from their bytes on the wire: with the names of the .proto files, 64-bit
  * numbers as strings, bytes in base64 and zeros left out, as upstream's gateway does.
  */
 final class JsonResponses {
+    /** Larger messages are measured first, so that their JSON is in memory only once. */
+    private static final int LARGE_BYTES = 1 << 20;
+
     private final JsonBytes out;
     private final String comma;
 
@@ -28,20 +32,33 @@ final class JsonResponses {
     }
 
     /** A complete response. */
-    static byte[] whole(Descriptor type, byte[] message) {
-        JsonBytes out = new JsonBytes(message.length * 3 / 2 + 64);
-        new JsonResponses(out, false).message(type, message);
-        return out.toByteArray();
+    static byte[] whole(Descriptor type, byte[] message, boolean compact) {
+        return write(message.length, compact, json -> json.message(type, message));
     }
 
     /** A line of a stream. */
     static byte[] line(Descriptor type, byte[] message) {
-        JsonBytes out = new JsonBytes(message.length * 3 / 2 + 64);
-        JsonResponses json = new JsonResponses(out, true);
-        json.ascii("{\"result\":");
-        json.message(type, message);
-        json.ascii("}\n");
-        return out.toByteArray();
+        return write(
+                message.length,
+                true,
+                json -> {
+                    json.ascii("{\"result\":");
+                    json.message(type, message);
+                    json.ascii("}\n");
+                });
+    }
+
+    private static byte[] write(
+            int messageBytes, boolean compact, Consumer<JsonResponses> content) {
+        int size = messageBytes * 3 / 2 + 64;
+        if (messageBytes > LARGE_BYTES) {
+            JsonBytes counted = new CountedBytes();
+            content.accept(new JsonResponses(counted, compact));
+            size = counted.size();
+        }
+        JsonBytes out = new JsonBytes(size);
+        content.accept(new JsonResponses(out, compact));
+        return out.result();
     }
 
     /** {@code google.rpc.Status} without details. */
@@ -191,13 +208,29 @@ final class JsonResponses {
     }
 
     /** An output whose last bytes can be removed again. */
-    private static final class JsonBytes extends ByteArrayOutputStream {
+    private static class JsonBytes extends ByteArrayOutputStream {
         JsonBytes(int size) {
             super(size);
         }
 
         void truncate(int size) {
             count = size;
+        }
+
+        byte[] result() {
+            return count == buf.length ? buf : toByteArray();
+        }
+    }
+
+    /** An output that keeps only its size. */
+    private static final class CountedBytes extends JsonBytes {
+        CountedBytes() {
+            super(0);
+        }
+
+        @Override
+        public void writeBytes(byte[] bytes) {
+            count = Math.addExact(count, bytes.length);
         }
     }
 }

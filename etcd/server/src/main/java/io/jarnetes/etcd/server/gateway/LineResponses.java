@@ -3,20 +3,20 @@ package io.jarnetes.etcd.server.gateway;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.grpc.Status;
 import io.jarnetes.etcd.server.exchange.Reply;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The HTTP response of a streaming call: each gRPC response is a line. */
 final class LineResponses implements GatewayCall.Responses {
     private final Descriptor type;
     private final Reply reply;
-    private final AtomicBoolean closed = new AtomicBoolean();
+    private final Dialect dialect;
+    private boolean closed;
     private boolean begun;
 
-    LineResponses(Descriptor type, Reply reply) {
+    LineResponses(Descriptor type, Reply reply, Dialect dialect) {
         this.type = type;
         this.reply = reply;
+        this.dialect = dialect;
     }
 
     /** Nothing is written before the first response, not even a status. */
@@ -28,27 +28,31 @@ final class LineResponses implements GatewayCall.Responses {
     }
 
     @Override
-    public void message(byte[] message) {
-        if (closed.get()) {
-            return;
-        }
-        begin(200, HttpStatuses.ANSWERED);
-        reply.line(JsonResponses.line(type, message));
+    public byte[] json(byte[] message) {
+        return JsonResponses.line(type, message);
     }
 
     @Override
-    public void closed(Status status) {
-        if (!closed.compareAndSet(false, true)) {
-            // The call had already ended by its time limit.
+    public synchronized void send(byte[] json) {
+        if (closed) {
             return;
         }
+        begin(200, HttpStatuses.ANSWERED);
+        reply.line(json);
+    }
+
+    @Override
+    public synchronized void closed(Status status) {
+        if (closed) {
+            // The call had already ended by a limit.
+            return;
+        }
+        closed = true;
         if (status.isOk()) {
             begin(200, Map.of());
         } else {
-            begin(HttpStatuses.of(status.getCode()), HttpStatuses.headers(status));
-            String error =
-                    JsonResponses.error(status.getCode().value(), Gateway.text(status), true);
-            reply.line(("{\"error\":" + error + "}\n").getBytes(StandardCharsets.UTF_8));
+            begin(dialect.httpStatus(status), dialect.headers(status));
+            reply.line(dialect.errorLine(status));
         }
         reply.end();
     }

@@ -247,9 +247,13 @@ public final class RequestBody {
 
     private void append(byte b) {
         if (size == kept.length) {
-            kept = Arrays.copyOf(kept, 2 * size);
+            kept = Arrays.copyOf(kept, size + size / 2);
         }
         kept[size++] = b;
+    }
+
+    long heldBytes() {
+        return kept.length;
     }
 
     byte[] text() {

@@ -10,30 +10,38 @@ import org.jspecify.annotations.Nullable;
 final class SingleResponse implements GatewayCall.Responses {
     private final Descriptor type;
     private final Reply reply;
+    private final Dialect dialect;
     private final AtomicBoolean closed = new AtomicBoolean();
     private byte @Nullable [] json;
 
-    SingleResponse(Descriptor type, Reply reply) {
+    SingleResponse(Descriptor type, Reply reply, Dialect dialect) {
         this.type = type;
         this.reply = reply;
+        this.dialect = dialect;
     }
 
     @Override
-    public void message(byte[] message) {
-        json = JsonResponses.whole(type, message);
+    public byte[] json(byte[] message) {
+        return JsonResponses.whole(type, message, dialect.isCompact());
+    }
+
+    @Override
+    public void send(byte[] response) {
+        json = response;
     }
 
     @Override
     public void closed(Status status) {
         if (!closed.compareAndSet(false, true)) {
-            // The call had already ended by its time limit.
+            // The call had already ended by a limit.
             return;
         }
         byte[] answer = json;
+        json = null;
         if (status.isOk() && answer != null) {
             reply.whole(200, HttpStatuses.ANSWERED, answer);
         } else {
-            Gateway.fail(reply, status);
+            dialect.fail(reply, status);
         }
     }
 

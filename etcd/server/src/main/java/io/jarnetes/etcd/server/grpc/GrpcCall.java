@@ -15,6 +15,8 @@ import io.jarnetes.etcd.rpc.wire.Framing;
 import io.jarnetes.etcd.rpc.wire.IncomingMessages;
 import io.jarnetes.etcd.rpc.wire.ReceiveWindow;
 import io.jarnetes.etcd.rpc.wire.Refusal;
+import io.jarnetes.etcd.server.budget.BufferSize;
+import io.jarnetes.etcd.server.budget.Share;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.Http2Error;
 import org.jspecify.annotations.Nullable;
@@ -24,15 +26,21 @@ import org.jspecify.annotations.Nullable;
  * them, and gets its events one after the other on the connection's event loop. Metadata in
  * responses isn't sent, because etcd's API has none.
  */
-final class GrpcCall<Q, R> extends ServerCall<Q, R> implements Deadlines.Timed {
+final class GrpcCall<Q, R> extends ServerCall<Q, R>
+        implements ServerStream, CallAttributes.WithShare {
+    /** Smaller requests are part of the fixed amount that each call counts in the budget. */
+    private static final int SMALL_REQUEST_BYTES = 512;
+
     private final GrpcConnection connection;
     private final int stream;
     private final ServerMethodDefinition<Q, R> definition;
     private final Responses responses;
+    private final Share share;
     private volatile boolean cancelled;
 
     // Only used on the event loop.
     private final IncomingMessages requests;
+    private final BufferSize requestsSize;
     private final long began;
     private final long timeoutNanos;
 
@@ -51,22 +59,27 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements Deadlines.Timed {
             int stream,
             ServerMethodDefinition<Q, R> definition,
             IncomingMessages requests,
+            Share share,
             long began,
             long timeoutNanos) {
         this.connection = connection;
         this.stream = stream;
         this.definition = definition;
         this.requests = requests;
-        this.responses = new Responses(stream);
+        this.responses = new Responses(stream, share);
+        this.share = share;
+        this.requestsSize = new BufferSize(share);
         this.began = began;
         this.timeoutNanos = timeoutNanos;
     }
 
-    int stream() {
-        return stream;
+    @Override
+    public Share share() {
+        return share;
     }
 
-    Responses responses() {
+    @Override
+    public Responses responses() {
         return responses;
     }
 
@@ -86,10 +99,8 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements Deadlines.Timed {
         tell(true);
     }
 
-    /**
-     * @param counted the bytes that count against the window, which includes padding
-     */
-    void data(ByteBuf data, int counted, boolean last) {
+    @Override
+    public void data(ByteBuf data, int counted, boolean last) {
         received.add(counted);
         if (halfClosed) {
             connection.reset(stream, Http2Error.STREAM_CLOSED);
@@ -110,28 +121,24 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements Deadlines.Timed {
                 requests.end();
             }
             tell(false);
+            requestsSize.reserve(requests.heldBytes());
         } catch (Refusal e) {
             fail(GrpcStatus.of(e));
         }
     }
 
-    void widenWindow(int bytes) {
-        if (responses.widenWindow(bytes)) {
-            connection.outbox().add(this);
-        }
-    }
-
-    /** Some responses were sent. */
-    void resume() {
+    @Override
+    public void resume() {
         if (responses.resumes()) {
             tell(true);
         }
     }
 
-    /** The trailers were sent. */
-    void completed() {
-        connection.ended(this, halfClosed);
+    @Override
+    public void completed() {
+        connection.ended(stream, halfClosed);
         tellEnd();
+        share.close();
     }
 
     @Override
@@ -139,11 +146,12 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements Deadlines.Timed {
         connection.reset(stream, Http2Error.CANCEL);
     }
 
-    /** The stream or the connection is gone. */
-    void cancel() {
+    @Override
+    public void cancel() {
         cancelled = true;
         responses.discard();
         tellEnd();
+        share.close();
     }
 
     /** Passes pending events to the service, unless it is handling one already. */
@@ -154,10 +162,13 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements Deadlines.Timed {
         }
         inListener = true;
         try {
+            // Requests come first, or a watch with many events would never hear of its
+            // cancellation.
+            tellRequests(service);
             if (ready) {
                 service.onReady();
+                tellRequests(service);
             }
-            tellRequests(service);
         } catch (Refusal e) {
             fail(GrpcStatus.of(e));
         } catch (RuntimeException | Error e) {
@@ -168,9 +179,14 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements Deadlines.Timed {
     }
 
     private void tellRequests(Listener<Q> service) throws Refusal {
-        while (wanted > 0 && !requests.isEmpty()) {
+        while (wanted > 0 && !requests.isEmpty() && mayTakeRequest()) {
             wanted--;
             byte[] bytes = requests.take();
+            requestsSize.set(requests.heldBytes());
+            if (hasOneRequest() && bytes.length > SMALL_REQUEST_BYTES) {
+                // The parsed request and its proposal live as long as the call.
+                share.reserve(2L * bytes.length);
+            }
             connection.server().traffic().received().accept(bytes.length);
             service.onMessage(parse(bytes));
         }
@@ -184,6 +200,18 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements Deadlines.Timed {
         } else if (!halfClosed) {
             connection.widenWindow(stream, received);
         }
+    }
+
+    private boolean hasOneRequest() {
+        return getMethodDescriptor().getType().clientSendsOneMessage();
+    }
+
+    /**
+     * A client that doesn't read its responses stops being read. A single request stays unparsed
+     * until the service can act on it, because it may be much larger afterwards.
+     */
+    private boolean mayTakeRequest() {
+        return hasOneRequest() ? halfClosed : responses.isReady();
     }
 
     private Q parse(byte[] bytes) throws Refusal {
@@ -201,6 +229,8 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements Deadlines.Timed {
             return;
         }
         listener = null;
+        requests.discard();
+        requestsSize.set(0);
         try {
             if (cancelled) {
                 service.onCancel();
@@ -258,11 +288,17 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements Deadlines.Timed {
         if (cancelled) {
             return;
         }
+        BufferSize room = new BufferSize(share);
         var pieces =
                 Messages.encode(
                         getMethodDescriptor().getResponseMarshaller(),
                         message,
-                        connection.channel().alloc());
+                        connection.channel().alloc(),
+                        size -> reserve(room, size));
+        room.set(0);
+        if (pieces.isEmpty()) {
+            return;
+        }
         int bytes = 0;
         for (int i = 0; i < pieces.size(); i++) {
             bytes += pieces.get(i).readableBytes();
@@ -270,6 +306,18 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements Deadlines.Timed {
         connection.server().traffic().sent().accept(bytes - Framing.PREFIX_BYTES);
         if (responses.add(pieces)) {
             connection.outbox().add(this);
+        }
+    }
+
+    /** Ends the call if there is no memory for a response of this size. */
+    private boolean reserve(BufferSize room, int size) {
+        try {
+            room.reserve(Responses.cost(size));
+            return true;
+        } catch (Refusal e) {
+            cancelled = true;
+            close(GrpcStatus.of(e), new Metadata());
+            return false;
         }
     }
 

@@ -12,6 +12,11 @@ import io.jarnetes.etcd.rpc.wire.ReceiveWindow;
 import io.jarnetes.etcd.rpc.wire.Refusal;
 import io.jarnetes.etcd.rpc.wire.SendWindow;
 import io.jarnetes.etcd.rpc.wire.Silence;
+import io.jarnetes.etcd.server.budget.BufferSize;
+import io.jarnetes.etcd.server.budget.ConnectionShare;
+import io.jarnetes.etcd.server.budget.Share;
+import io.jarnetes.etcd.server.exchange.HttpRequestHead;
+import io.jarnetes.etcd.server.exchange.HttpService;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -20,10 +25,11 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Settings;
-import io.netty.handler.ssl.SslHandler;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** One client's HTTP/2 connection, after the preface: reads its frames and keeps its calls. */
 final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepAlive.Watched {
@@ -34,6 +40,9 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepA
      */
     private static final int MAX_UNSENT_BYTES = 1 << 20;
 
+    /** An estimate of the memory of an open call, with its service's objects. */
+    private static final int CALL_BYTES = 2 << 10;
+
     private static final long KEEP_ALIVE_PING = 0;
     private static final long GO_AWAY_PING = 1;
 
@@ -41,6 +50,12 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepA
     private final ServerContext server;
     private final GrpcLimits limits;
     private final Attributes attributes;
+    private final ConnectionShare memory;
+    private final BufferSize buffers;
+
+    /** Serves the requests that aren't gRPC; like in upstream, only with TLS. */
+    private final @Nullable HttpService http;
+
     private final RequestHeaders request = new RequestHeaders();
     private final FrameReader reader = new FrameReader(request, new Listener());
     private final ResponseHeaders responseHeaders = new ResponseHeaders();
@@ -48,7 +63,7 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepA
     private final SendWindow window;
     private final Pings pings;
     private final Outbox outbox;
-    private final Map<Integer, GrpcCall<?, ?>> calls = new HashMap<>();
+    private final Map<Integer, ServerStream> calls = new HashMap<>();
     private final Deadlines deadlines;
     private final Silence silence;
     private final KeepAlive keepAlive;
@@ -67,29 +82,25 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepA
         CLOSING
     }
 
-    GrpcConnection(Channel channel, ServerContext server) {
+    GrpcConnection(Channel channel, ServerContext server, ConnectionShare memory) {
         this.channel = channel;
         this.server = server;
         this.limits = server.limits();
-        this.attributes = attributesOf(channel);
+        this.attributes = CallAttributes.of(channel);
+        this.memory = memory;
+        this.buffers = new BufferSize(memory.open(0));
+        this.http = attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION) == null ? null : server.http();
         this.frames = new Frames(channel);
         this.window = new SendWindow(channel::isWritable);
-        this.pings = new Pings(limits.minPingInterval());
+        this.pings =
+                new Pings(
+                        http == null || http.limitsPings()
+                                ? limits.minPingInterval()
+                                : Duration.ZERO);
         this.outbox = new Outbox(channel, frames, responseHeaders, window, pings);
         this.deadlines = new Deadlines(channel.eventLoop(), calls.values());
         this.silence = new Silence(limits.keepAlive(), limits.keepAliveTimeout(), readAt);
         this.keepAlive = new KeepAlive(channel.eventLoop(), silence, this);
-    }
-
-    private static Attributes attributesOf(Channel channel) {
-        Attributes.Builder attributes =
-                Attributes.newBuilder()
-                        .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, channel.remoteAddress());
-        SslHandler tls = channel.pipeline().get(SslHandler.class);
-        if (tls != null) {
-            attributes.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, tls.engine().getSession());
-        }
-        return attributes.build();
     }
 
     ServerContext server() {
@@ -128,10 +139,19 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepA
         if (channel.bytesBeforeWritable() > MAX_UNSENT_BYTES) {
             channel.config().setAutoRead(false);
         }
+        request.clear();
+        countBuffers();
+    }
+
+    private void countBuffers() {
+        if (channel.isOpen()) {
+            buffers.set(reader.heldBytes() + channel.bytesBeforeWritable());
+        }
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+        countBuffers();
         if (channel.isWritable()) {
             channel.config().setAutoRead(true);
             outbox.sendSoon();
@@ -159,25 +179,16 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepA
         lastStream = stream;
         if (state == State.DRAINING
                 || state == State.CLOSING
+                || memory.isClosed()
                 || calls.size() >= limits.maxCalls()) {
             reset(stream, Http2Error.REFUSED_STREAM);
             return;
         }
         try {
-            request.check();
-            long timeout = request.timeoutNanos();
-            var requests = new IncomingMessages(limits.maxMessageBytes(), request.isGzip());
-            GrpcCall<?, ?> call =
-                    new GrpcCall<>(
-                            this,
-                            stream,
-                            server.methods().find(request.path()),
-                            requests,
-                            readAt,
-                            timeout);
-            calls.put(stream, call);
-            deadlines.checkAfter(timeout, readAt);
-            call.start(request.metadata());
+            ServerStream call =
+                    http != null && (!request.isGrpc() || server.methods().isEmpty())
+                            ? beginHttp(stream, http)
+                            : beginCall(stream);
             if (last) {
                 call.data(Unpooled.EMPTY_BUFFER, 0, true);
             }
@@ -187,6 +198,26 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepA
             endRequests(stream, last);
             outbox.sendSoon();
         }
+    }
+
+    private ServerStream beginHttp(int stream, HttpService service) throws Refusal {
+        HttpRequestHead head = request.http(channel.pipeline());
+        var begun = new HttpStream(this, stream, head, service, memory.open(0));
+        calls.put(stream, begun);
+        return begun;
+    }
+
+    private ServerStream beginCall(int stream) throws Refusal {
+        request.check();
+        long timeout = request.timeoutNanos();
+        var method = server.methods().find(request.path());
+        var requests = new IncomingMessages(limits.maxMessageBytes(), request.isGzip());
+        Share share = memory.open(CALL_BYTES + 3L * request.metadataBytes());
+        var call = new GrpcCall<>(this, stream, method, requests, share, readAt, timeout);
+        calls.put(stream, call);
+        deadlines.checkAfter(timeout, readAt);
+        call.start(request.metadata());
+        return call;
     }
 
     /** Lets the client send more; stream 0 is the connection. */
@@ -199,9 +230,9 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepA
     }
 
     /** A call's trailers were written. */
-    void ended(GrpcCall<?, ?> call, boolean halfClosed) {
-        calls.remove(call.stream());
-        endRequests(call.stream(), halfClosed);
+    void ended(int stream, boolean halfClosed) {
+        calls.remove(stream);
+        endRequests(stream, halfClosed);
         closeIfDrained();
     }
 
@@ -219,7 +250,7 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepA
     }
 
     private void cancel(int stream) {
-        GrpcCall<?, ?> call = calls.remove(stream);
+        ServerStream call = calls.remove(stream);
         if (call != null) {
             outbox.remove(call);
             call.cancel();
@@ -297,7 +328,7 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepA
             int counted = data.readableBytes() + padding;
             received.add(counted);
             widenWindow(0, received);
-            GrpcCall<?, ?> call = calls.get(stream);
+            ServerStream call = calls.get(stream);
             if (call != null) {
                 call.data(data, counted, last);
             }
@@ -311,9 +342,9 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepA
 
         @Override
         public void onWindowUpdateRead(ChannelHandlerContext ctx, int stream, int increment) {
-            GrpcCall<?, ?> call = calls.get(stream);
+            ServerStream call = calls.get(stream);
             if (call != null) {
-                call.widenWindow(increment);
+                outbox.widenWindow(call, increment);
             } else if (stream == 0) {
                 window.widen(increment);
                 outbox.sendSoon();
@@ -329,7 +360,7 @@ final class GrpcConnection extends ChannelInboundHandlerAdapter implements KeepA
             Integer initialWindow = settings.initialWindowSize();
             if (initialWindow != null) {
                 window.setInitial(initialWindow);
-                calls.values().forEach(call -> call.widenWindow(0));
+                calls.values().forEach(call -> outbox.widenWindow(call, 0));
             }
             frames.settingsAck();
             outbox.sendSoon();

@@ -3,18 +3,18 @@ package io.jarnetes.etcd.server.grpc;
 import io.grpc.ServerServiceDefinition;
 import io.jarnetes.base.NettyTransport;
 import io.jarnetes.base.log.Log;
-import io.jarnetes.base.tls.Tls;
-import io.jarnetes.etcd.server.tls.Rejections;
+import io.jarnetes.etcd.server.budget.ConnectionShare;
+import io.jarnetes.etcd.server.budget.MemoryBudget;
+import io.jarnetes.etcd.server.exchange.HttpService;
+import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
@@ -28,16 +28,20 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Serves gRPC, and HTTP/1.1 on the same addresses, plain or with TLS. */
+/** Serves gRPC, and other HTTP on the same addresses, plain or with TLS. */
 public final class GrpcServer {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
+    /** Estimates of the memory of an idle connection. */
+    private static final int PLAIN_BYTES = 4 << 10;
+
+    private static final int TLS_BYTES = 32 << 10;
+
     private final EventLoopGroup loops;
     private final ServerContext context;
-    private final @Nullable Supplier<List<ChannelHandler>> http;
+    private final MemoryBudget budget;
     private final List<Channel> listeners = new ArrayList<>();
 
     /** Each future completes once the connection is closed and its calls are cancelled. */
@@ -46,31 +50,29 @@ public final class GrpcServer {
     private volatile boolean closed;
 
     /**
-     * @param http makes the handlers for a connection that speaks another protocol; null to
-     *     disconnect those
+     * @param http null to serve only gRPC
      */
     public GrpcServer(
-            EventLoopGroup loops,
+            EtcdRuntime runtime,
             List<ServerServiceDefinition> services,
             GrpcLimits limits,
             Traffic traffic,
-            @Nullable Supplier<List<ChannelHandler>> http,
+            @Nullable HttpService http,
             Log log) {
-        this.loops = loops;
-        this.context = new ServerContext(new Methods(services), limits, traffic, log);
-        this.http = http;
+        this.loops = runtime.loops();
+        this.context = new ServerContext(new Methods(services), limits, traffic, http, log);
+        this.budget = runtime.memory();
     }
 
     /**
      * Listens on one more address.
      *
-     * @param tls called for each connection; null for plain connections
+     * @param tls null for plain connections
      * @param reusePort whether other sockets may listen on the same port
      * @return the port; -1 for a Unix domain socket
      * @throws IOException if it can't listen on the address, or the server is closed
      */
-    public synchronized int listen(
-            SocketAddress address, @Nullable Supplier<SslContext> tls, boolean reusePort)
+    public synchronized int listen(SocketAddress address, @Nullable PortTls tls, boolean reusePort)
             throws IOException {
         if (closed) {
             throw new IOException("the server is closed");
@@ -95,15 +97,18 @@ public final class GrpcServer {
         return bound.channel().localAddress() instanceof InetSocketAddress ip ? ip.getPort() : -1;
     }
 
-    private void accept(Channel channel, @Nullable Supplier<SslContext> tls) {
+    private void accept(Channel channel, @Nullable PortTls tls) {
         Promise<Channel> gone = channel.eventLoop().newPromise();
         connections.put(channel, gone);
+        ConnectionShare memory = budget.connect(bytes -> evict(channel, bytes));
+        memory.open(tls == null ? PLAIN_BYTES : TLS_BYTES);
         channel.pipeline()
                 .addLast(
                         new ChannelInboundHandlerAdapter() {
                             @Override
                             public void channelUnregistered(ChannelHandlerContext ctx) {
                                 connections.remove(channel);
+                                memory.close();
                                 gone.trySuccess(channel);
                                 ctx.fireChannelUnregistered();
                             }
@@ -113,12 +118,23 @@ public final class GrpcServer {
             return;
         }
         if (tls != null) {
-            channel.pipeline()
-                    .addLast(
-                            Tls.serverHandler(tls.get(), channel.alloc()),
-                            Rejections.client(context.log()));
+            tls.addTo(channel.pipeline(), context.log());
         }
-        channel.pipeline().addLast(new ProtocolSniffer(context, http));
+        channel.pipeline().addLast(new ProtocolSniffer(context, memory));
+    }
+
+    private void evict(Channel channel, long bytes) {
+        channel.eventLoop()
+                .execute(() -> {
+                    context.log()
+                            .warn(
+                                    "closed a client's connection because the memory for clients is used up",
+                                    "remote-addr",
+                                    String.valueOf(channel.remoteAddress()),
+                                    "held-bytes",
+                                    bytes);
+                    closeSocket(channel);
+                });
     }
 
     /**

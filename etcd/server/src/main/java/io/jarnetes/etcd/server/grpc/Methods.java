@@ -35,6 +35,10 @@ final class Methods {
         return method;
     }
 
+    boolean isEmpty() {
+        return byPath.isEmpty();
+    }
+
     private String whyUnknown(String path) {
         int slash = path.lastIndexOf('/');
         if (slash < 1 || !path.startsWith("/")) {

@@ -25,10 +25,10 @@ final class Outbox {
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
     /** Calls with news. They get a turn even if the window is shut, because trailers need none. */
-    private final Queue<GrpcCall<?, ?>> news = new ConcurrentLinkedQueue<>();
+    private final Queue<ServerStream> news = new ConcurrentLinkedQueue<>();
 
     /** Calls with more data; only used on the event loop. */
-    private final Queue<GrpcCall<?, ?>> unfinished = new ArrayDeque<>();
+    private final Queue<ServerStream> unfinished = new ArrayDeque<>();
 
     Outbox(
             Channel channel,
@@ -44,13 +44,20 @@ final class Outbox {
     }
 
     /** May be called on any thread. */
-    void add(GrpcCall<?, ?> call) {
+    void add(ServerStream call) {
         news.add(call);
         sendSoon();
     }
 
+    /** The client has made room for more of a call's data. */
+    void widenWindow(ServerStream call, int bytes) {
+        if (call.responses().widenWindow(bytes)) {
+            add(call);
+        }
+    }
+
     /** Forgets a call that was cancelled. */
-    void remove(GrpcCall<?, ?> call) {
+    void remove(ServerStream call) {
         unfinished.remove(call);
     }
 
@@ -69,7 +76,7 @@ final class Outbox {
     private void send() {
         scheduled.set(false);
         try {
-            for (GrpcCall<?, ?> call = next(); call != null; call = next()) {
+            for (ServerStream call = next(); call != null; call = next()) {
                 pings.responded();
                 switch (call.responses().write(frames, headers, window)) {
                     case ENDED -> call.completed();
@@ -88,8 +95,8 @@ final class Outbox {
         }
     }
 
-    private @Nullable GrpcCall<?, ?> next() {
-        GrpcCall<?, ?> call = news.poll();
+    private @Nullable ServerStream next() {
+        ServerStream call = news.poll();
         return call == null && window.isOpen() ? unfinished.poll() : call;
     }
 }

@@ -2,6 +2,8 @@ package io.jarnetes.etcd.server.grpc;
 
 import static io.jarnetes.etcd.rpc.wire.Http2.PREFACE;
 
+import io.jarnetes.etcd.server.budget.ConnectionShare;
+import io.jarnetes.etcd.server.exchange.HttpService;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -10,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,12 +23,12 @@ final class ProtocolSniffer extends ByteToMessageDecoder {
     private static final long TIMEOUT_SECONDS = 120;
 
     private final ServerContext server;
-    private final @Nullable Supplier<List<ChannelHandler>> http;
+    private final ConnectionShare memory;
     private @Nullable Future<?> timer;
 
-    ProtocolSniffer(ServerContext server, @Nullable Supplier<List<ChannelHandler>> http) {
+    ProtocolSniffer(ServerContext server, ConnectionShare memory) {
         this.server = server;
-        this.http = http;
+        this.memory = memory;
     }
 
     @Override
@@ -49,7 +50,7 @@ final class ProtocolSniffer extends ByteToMessageDecoder {
         String first = in.toString(in.readerIndex(), length, StandardCharsets.ISO_8859_1);
         if (first.equals(PREFACE)) {
             in.skipBytes(length);
-            ctx.pipeline().addLast(new GrpcConnection(ctx.channel(), server));
+            ctx.pipeline().addLast(new GrpcConnection(ctx.channel(), server, memory));
             ctx.pipeline().remove(this);
         } else if (!PREFACE.startsWith(first)) {
             serveHttp(ctx, in);
@@ -57,12 +58,13 @@ final class ProtocolSniffer extends ByteToMessageDecoder {
     }
 
     private void serveHttp(ChannelHandlerContext ctx, ByteBuf in) {
+        HttpService http = server.http();
         if (http == null) {
             in.skipBytes(in.readableBytes());
             ctx.close();
             return;
         }
-        for (ChannelHandler handler : http.get()) {
+        for (ChannelHandler handler : http.handlers(memory)) {
             ctx.pipeline().addLast(handler);
         }
         ctx.pipeline().remove(this);

@@ -5,6 +5,8 @@ import io.jarnetes.etcd.rpc.wire.ContentType;
 import io.jarnetes.etcd.rpc.wire.HeaderTable;
 import io.jarnetes.etcd.rpc.wire.StatusText;
 import java.io.ByteArrayOutputStream;
+import java.util.Locale;
+import java.util.Map;
 
 /**
  * The headers and trailers of one connection's responses. Blocks must be sent in the order in which
@@ -45,6 +47,15 @@ final class ResponseHeaders {
 
     byte[] trailersOnly(int httpStatus, Status status) {
         return withStatus(withHeaders(httpStatus), status);
+    }
+
+    /** The headers of a response that isn't gRPC. */
+    byte[] http(int status, Map<String, String> headers) {
+        ByteArrayOutputStream block = table.block();
+        HeaderTable.once(block, ":status", Integer.toString(status));
+        headers.forEach(
+                (name, value) -> HeaderTable.once(block, name.toLowerCase(Locale.ROOT), value));
+        return block.toByteArray();
     }
 
     private static boolean isPlainOk(Status status) {

@@ -4,8 +4,11 @@ import io.grpc.Status;
 import io.jarnetes.etcd.rpc.Frames;
 import io.jarnetes.etcd.rpc.OutgoingData;
 import io.jarnetes.etcd.rpc.wire.SendWindow;
+import io.jarnetes.etcd.server.budget.BufferSize;
+import io.jarnetes.etcd.server.budget.Share;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +33,13 @@ final class Responses {
 
     private final int stream;
     private final OutgoingData data = new OutgoingData();
+    private final BufferSize size;
     private @Nullable Status status;
+
+    /** Null for gRPC. */
+    private @Nullable Map<String, String> httpHeaders;
+
+    private int httpStatus;
     private boolean headersDue;
     private boolean headersSent;
     private boolean over;
@@ -41,15 +50,30 @@ final class Responses {
     /** Whether the service may be waiting to hear that it can send again. */
     private boolean paused;
 
-    Responses(int stream) {
+    Responses(int stream, Share share) {
         this.stream = stream;
+        this.size = new BufferSize(share);
     }
 
-    // Each of the next four methods returns whether the call must now be given to the outbox.
+    /**
+     * What unsent bytes count in the budget. Large messages are outside the heap, where there is as
+     * much room again; small ones come with objects.
+     */
+    static long cost(long bytes) {
+        return bytes / 2 + 2 * Math.min(bytes, ENOUGH_BYTES);
+    }
+
+    // Each of the next five methods returns whether the call must now be given to the outbox.
 
     synchronized boolean addHeaders() {
         headersDue = true;
         return enqueue();
+    }
+
+    synchronized boolean addHttpHeaders(int code, Map<String, String> headers) {
+        httpStatus = code;
+        httpHeaders = headers;
+        return addHeaders();
     }
 
     synchronized boolean add(List<ByteBuf> message) {
@@ -58,6 +82,7 @@ final class Responses {
             return false;
         }
         data.add(message);
+        size.set(cost(data.bytes()));
         paused |= data.bytes() >= ENOUGH_BYTES;
         return addHeaders();
     }
@@ -99,15 +124,23 @@ final class Responses {
         }
         if (headersDue && !headersSent) {
             headersSent = true;
-            frames.headers(stream, headers.headers(), false);
-        }
-        data.write(frames, stream, window, false);
-        if (data.bytes() == 0 && status != null) {
-            over = true;
             frames.headers(
                     stream,
-                    headersSent ? headers.trailers(status) : headers.trailersOnly(status),
-                    true);
+                    httpHeaders == null ? headers.headers() : headers.http(httpStatus, httpHeaders),
+                    false);
+        }
+        data.write(frames, stream, window, false);
+        size.set(cost(data.bytes()));
+        if (data.bytes() == 0 && status != null) {
+            over = true;
+            if (httpHeaders != null) {
+                frames.data(stream, 0, true);
+            } else {
+                frames.headers(
+                        stream,
+                        headersSent ? headers.trailers(status) : headers.trailersOnly(status),
+                        true);
+            }
             return Rest.ENDED;
         }
         queued = data.sendable(window) > 0;

@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.http;
 
+import io.jarnetes.etcd.server.exchange.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,11 +19,12 @@ public record HttpAnswer(int status, String contentType, byte[] body, Map<String
         return of(status, JSON, body);
     }
 
-    /** A copy with more headers; headers that it already has are kept. */
-    HttpAnswer with(Map<String, String> more) {
-        Map<String, String> all = new HashMap<>(more);
-        all.putAll(headers);
-        return new HttpAnswer(status, contentType, body, all);
+    void write(Reply reply) {
+        Map<String, String> all = new HashMap<>(headers);
+        if (!contentType.isEmpty()) {
+            all.putIfAbsent("Content-Type", contentType);
+        }
+        reply.whole(status, all, body);
     }
 
     /** A response with status 200 and an empty body. */

@@ -1,13 +1,18 @@
 package io.jarnetes.etcd.server.http;
 
-import io.jarnetes.etcd.server.exchange.Exchange;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.jarnetes.etcd.server.budget.ConnectionShare;
+import io.jarnetes.etcd.server.budget.Share;
 import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.gateway.Gateway;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
-import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
@@ -15,172 +20,174 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpServerCodec;
-import io.netty.handler.codec.http.HttpServerExpectContinueHandler;
-import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
-import io.netty.handler.codec.http.TooLongHttpHeaderException;
-import io.netty.handler.codec.http.TooLongHttpLineException;
 import java.util.ArrayDeque;
-import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** Handles the requests of one connection, one after the other. */
-public final class HttpChannel extends SimpleChannelInboundHandler<HttpObject> {
-    /** Go's limit for the request line and headers, including tokens. */
-    private static final int MAX_HEADER_BYTES = 1 << 20;
-
-    private static final int MAX_CHUNK_BYTES = 64 << 10;
-
-    /** How many requests a client may send before it has read the responses. */
-    private static final int MAX_WAITING = 16;
-
-    private final HttpSite api;
+/**
+ * Handles the requests of one connection with HTTP/1. A request is answered only when the socket
+ * has taken the previous response, and nothing is read while one waits for that.
+ */
+final class HttpChannel extends SimpleChannelInboundHandler<HttpObject> {
+    private final HttpSite site;
+    private final ConnectionShare memory;
+    private final UndecodedInput input;
     private final Queue<Request> waiting = new ArrayDeque<>();
+    private @Nullable ChannelHandlerContext context;
     private @Nullable Request arriving;
-    private boolean answering;
-    private @Nullable Exchange exchange;
+    private @Nullable Request current;
 
-    private record Request(HttpRequestHead parsed, @Nullable Exchange exchange) {}
+    /** The status for input that isn't HTTP. It is sent after the responses to earlier requests. */
+    private @Nullable HttpResponseStatus invalid;
 
-    private HttpChannel(HttpSite api) {
-        this.api = api;
+    private boolean inputEnded;
+
+    private record Request(SiteExchange exchange, ChannelReply reply) {}
+
+    HttpChannel(HttpSite site, ConnectionShare memory, UndecodedInput input) {
+        super(HttpObject.class);
+        this.site = site;
+        this.memory = memory;
+        this.input = input;
     }
 
-    /** The handlers that serve HTTP/1.1, in the order of a pipeline. */
-    public static List<ChannelHandler> handlers(HttpSite api) {
-        return List.of(
-                new HttpServerCodec(MAX_HEADER_BYTES, MAX_HEADER_BYTES, MAX_CHUNK_BYTES),
-                new HttpServerKeepAliveHandler(),
-                new HttpServerExpectContinueHandler(),
-                new HttpChannel(api));
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        context = ctx;
+        ctx.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
     }
 
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, HttpObject part) {
-        if (part.decoderResult().isFailure()) {
-            refuse(ctx, part.decoderResult().cause());
+        input.decoded();
+        if (invalid != null || memory.isClosed()) {
             return;
         }
-        if (part instanceof HttpRequest head) {
-            HttpRequestHead parsed = HttpRequestHead.of(head, ctx.pipeline());
-            arriving = new Request(parsed, api.open(parsed));
+        if (part.decoderResult().isFailure()) {
+            invalid =
+                    part.decoderResult().cause() instanceof TooLongFrameException
+                            ? HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE
+                            : HttpResponseStatus.BAD_REQUEST;
+            arriving = null;
+        } else if (part instanceof HttpRequest head) {
+            begin(ctx, head);
         }
         Request request = arriving;
         if (part instanceof HttpContent content && request != null) {
-            if (request.exchange() != null) {
-                request.exchange().body(content.content());
-            }
+            request.exchange().body(content.content());
             if (part instanceof LastHttpContent) {
                 arriving = null;
-                arrived(ctx, request);
+                waiting.add(request);
             }
         }
+        advance(ctx);
     }
 
-    /** Answers invalid HTTP with Go's error texts. */
-    private static void refuse(ChannelHandlerContext ctx, Throwable cause) {
-        boolean tooLong =
-                cause instanceof TooLongHttpHeaderException
-                        || cause instanceof TooLongHttpLineException;
-        String text = tooLong ? "431 Request Header Fields Too Large" : "400 Bad Request";
-        HttpAnswer answer = HttpAnswer.text(tooLong ? 431 : 400, text);
-        FullHttpResponse response = response(answer, false);
-        response.headers().set(HttpHeaderNames.CONNECTION, "close");
-        ctx.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
+    private void begin(ChannelHandlerContext ctx, HttpRequest head) {
+        HttpRequestHead parsed;
+        try {
+            parsed =
+                    HttpRequestHead.of(
+                            head.method().name(), head.uri(), head.headers(), ctx.pipeline());
+        } catch (IllegalArgumentException e) {
+            invalid = HttpResponseStatus.BAD_REQUEST;
+            return;
+        }
+        input.decodedHead(parsed.bytes());
+        // The decoder keeps all lines, also repeated ones, until the body has ended.
+        Share share = memory.open(input.pendingBytes());
+        arriving =
+                new Request(
+                        new SiteExchange(site, parsed, share),
+                        new ChannelReply(ctx.channel(), head, share, this));
     }
 
-    private void arrived(ChannelHandlerContext ctx, Request request) {
-        if (!answering) {
-            answer(ctx, request);
-        } else if (waiting.size() < MAX_WAITING) {
-            waiting.add(request);
-        } else {
-            ctx.close();
+    /** Does what is due after any event. */
+    private void advance(ChannelHandlerContext ctx) {
+        Request next = current == null ? waiting.poll() : null;
+        ctx.channel().config().setAutoRead(waiting.isEmpty() && invalid == null);
+        if (next != null) {
+            current = next;
+            answer(ctx, next);
+        }
+        Request open = current;
+        if (open == null && invalid != null) {
+            refuse(ctx, invalid);
+        } else if (inputEnded
+                && (open == null
+                        || (open.exchange().endsWithInput() && !open.reply().isComplete()))) {
+            ctx.channel().close();
         }
     }
 
     private void answer(ChannelHandlerContext ctx, Request request) {
-        answering = true;
-        HttpRequestHead parsed = request.parsed();
-        Map<String, String> headers = api.headers(parsed);
-        HttpAnswer refusal = api.refusal(parsed);
-        Gateway sockets = refusal == null ? api.socket(parsed) : null;
-        if (sockets != null) {
-            refusal = SocketChannel.open(ctx, parsed, headers, sockets);
-            if (refusal == null) {
+        SiteExchange exchange = request.exchange();
+        Gateway gateway = exchange.socket();
+        if (gateway != null) {
+            var socket = new SocketChannel(ctx.channel(), request.reply().share(), input);
+            if (socket.open(exchange.request(), site.headers(exchange.request()), gateway)) {
                 ctx.pipeline().remove(this);
                 return;
             }
+            exchange.refuse(HttpAnswer.text(400, "Bad Request\n"));
         }
-        if (refusal != null) {
-            write(ctx, refusal.with(headers), parsed);
-        } else if (request.exchange() != null) {
-            exchange = request.exchange();
-            exchange.answer(new ChannelReply(ctx, parsed, headers, this));
-        } else {
-            api.handle(parsed)
-                    .whenComplete((answer, failure) ->
-                            ctx.executor()
-                                    .execute(() ->
-                                            write(
-                                                    ctx,
-                                                    (failure == null ? answer : failed(failure))
-                                                            .with(headers),
-                                                    parsed)));
-        }
+        exchange.answer(request.reply());
     }
 
-    private static HttpAnswer failed(Throwable failure) {
-        return HttpAnswer.text(500, failure.getMessage() + "\n");
-    }
-
-    /** Writes a complete response; called on the event loop. */
-    void write(ChannelHandlerContext ctx, HttpAnswer answer, HttpRequestHead parsed) {
-        ctx.writeAndFlush(response(answer, parsed.method().equals("HEAD")))
-                .addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
-        answered(ctx);
-    }
-
-    private static FullHttpResponse response(HttpAnswer answer, boolean head) {
+    /** Answers invalid HTTP with Go's error texts. */
+    private static void refuse(ChannelHandlerContext ctx, HttpResponseStatus status) {
         FullHttpResponse response =
                 new DefaultFullHttpResponse(
                         HttpVersion.HTTP_1_1,
-                        HttpResponseStatus.valueOf(answer.status()),
-                        head ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(answer.body()));
-        response.headers().set(HttpHeaderNames.CONTENT_LENGTH, answer.body().length);
-        if (!answer.contentType().isEmpty()) {
-            response.headers().set(HttpHeaderNames.CONTENT_TYPE, answer.contentType());
-        }
-        answer.headers().forEach((name, value) -> response.headers().set(name, value));
-        return response;
+                        status,
+                        Unpooled.copiedBuffer(status.toString(), UTF_8));
+        response.headers()
+                .set(HttpHeaderNames.CONTENT_LENGTH, response.content().readableBytes())
+                .set(HttpHeaderNames.CONTENT_TYPE, HttpAnswer.TEXT)
+                .set(HttpHeaderNames.CONNECTION, "close");
+        ctx.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
     }
 
-    /** The response is written, so the next request can be handled; called on the event loop. */
-    void answered(ChannelHandlerContext ctx) {
-        answering = false;
-        exchange = null;
-        Request next = waiting.poll();
-        if (next != null) {
-            answer(ctx, next);
+    /** The socket has taken the whole response; called on the event loop. */
+    void answered(boolean keepAlive) {
+        ChannelHandlerContext ctx = Objects.requireNonNull(context);
+        if (!keepAlive || current == null) {
+            ctx.close();
+            return;
+        }
+        current.reply().share().close();
+        current = null;
+        try {
+            advance(ctx);
+        } catch (RuntimeException e) {
+            exceptionCaught(ctx, e);
         }
     }
 
     /** The client has read some lines; called on the event loop. */
     void ready() {
-        if (exchange != null) {
-            exchange.ready();
+        if (current != null) {
+            current.exchange().ready();
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            inputEnded = true;
+            advance(ctx);
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         waiting.clear();
-        if (exchange != null) {
-            exchange.gone();
+        if (current != null) {
+            current.exchange().gone();
+            current.reply().share().close();
         }
         ctx.fireChannelInactive();
     }

@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.http;
 
+import io.jarnetes.etcd.server.budget.Share;
 import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.exchange.Reply;
 import io.jarnetes.etcd.server.gateway.Gateway;
@@ -8,6 +9,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
@@ -15,7 +17,6 @@ import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpServerExpectContinueHandler;
-import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
@@ -23,15 +24,11 @@ import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
-import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
-import io.netty.handler.codec.http.websocketx.WebSocketHandshakeException;
-import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
-import io.netty.handler.codec.http.websocketx.WebSocketServerHandshakerFactory;
+import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
 import io.netty.util.concurrent.EventExecutor;
-import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,16 +37,21 @@ import org.jspecify.annotations.Nullable;
  * it as the protocol {@code Bearer, TOKEN} or in a cookie.
  */
 final class SocketChannel extends SimpleChannelInboundHandler<WebSocketFrame> implements Reply {
-    private static final int MAX_UNWRITTEN_BYTES = 256 << 10;
+
     private static final String BEARER = "Bearer";
 
     private final Channel channel;
-    private final AtomicInteger unwritten = new AtomicInteger();
+    private final Share share;
+    private final UndecodedInput input;
+    private final CountedWrites writes;
     private @Nullable GatewaySocket socket;
 
-    private SocketChannel(Channel channel) {
+    SocketChannel(Channel channel, Share share, UndecodedInput input) {
         super(WebSocketFrame.class);
         this.channel = channel;
+        this.share = share;
+        this.input = input;
+        this.writes = new CountedWrites(channel, share, this::ready);
     }
 
     static boolean isWanted(HttpRequestHead head) {
@@ -57,55 +59,38 @@ final class SocketChannel extends SimpleChannelInboundHandler<WebSocketFrame> im
     }
 
     /**
-     * Replaces the connection's HTTP handler.
+     * Takes over the connection.
      *
      * @param headers the headers of every response
-     * @return null if it was replaced; otherwise the response to a request that isn't valid here
+     * @return false if the request is no valid handshake; nothing has changed then
      */
-    static @Nullable HttpAnswer open(
-            ChannelHandlerContext ctx,
-            HttpRequestHead head,
-            Map<String, String> headers,
-            Gateway gateway) {
-        int maxBytes = gateway.maxTextBytes();
-        FullHttpRequest request = request(head);
-        boolean bearer = head.header("sec-websocket-protocol").startsWith(BEARER);
-        WebSocketServerHandshaker handshaker =
-                new WebSocketServerHandshakerFactory(
-                                head.path(), bearer ? BEARER : null, false, maxBytes)
-                        .newHandshaker(request);
-        if (handshaker == null || !head.method().equals("GET")) {
-            request.release();
-            return HttpAnswer.text(400, "Bad Request\n");
+    boolean open(HttpRequestHead head, Map<String, String> headers, Gateway gateway) {
+        if (!isHandshake(head)) {
+            return false;
         }
-        SocketChannel handler = new SocketChannel(ctx.channel());
-        // Remove later handlers, which wait until gRPC begins and would hold back all messages.
-        while (ctx.pipeline().last() != ctx.handler()) {
-            ctx.pipeline().removeLast();
-        }
-        // These handlers are for HTTP requests, and there will be no more.
-        ctx.pipeline().remove(HttpServerKeepAliveHandler.class);
-        ctx.pipeline().remove(HttpServerExpectContinueHandler.class);
-        ctx.pipeline().addLast(new WebSocketFrameAggregator(maxBytes), handler);
-        HttpHeaders more = new DefaultHttpHeaders();
-        headers.forEach(more::set);
-        try {
-            handshaker.handshake(ctx.channel(), request, more, ctx.newPromise());
-        } catch (WebSocketHandshakeException e) {
-            return HttpAnswer.text(400, "Bad Request\n");
-        } finally {
-            request.release();
-        }
-        handler.socket = gateway.socket(authorized(head), handler);
-        return null;
-    }
-
-    private static FullHttpRequest request(HttpRequestHead head) {
+        channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
+        channel.pipeline().remove(HttpServerExpectContinueHandler.class);
+        channel.pipeline().addLast(this);
         FullHttpRequest request =
                 new DefaultFullHttpRequest(
-                        HttpVersion.HTTP_1_1, HttpMethod.valueOf(head.method()), head.path());
-        head.headers().forEach((name, value) -> request.headers().set(name, value));
-        return request;
+                        HttpVersion.HTTP_1_1, HttpMethod.GET, "/", Unpooled.EMPTY_BUFFER);
+        head.headers().forEach(request.headers()::set);
+        HttpHeaders more = new DefaultHttpHeaders();
+        headers.forEach(more::set);
+        boolean bearer = head.header("sec-websocket-protocol").startsWith(BEARER);
+        new WebSocketServerHandshaker13(
+                        head.path(), bearer ? BEARER : null, false, gateway.maxTextBytes())
+                .handshake(channel, request, more, channel.newPromise());
+        socket = gateway.socket(authorized(head), this);
+        return true;
+    }
+
+    private static boolean isHandshake(HttpRequestHead head) {
+        return head.method().equals("GET")
+                && head.header("sec-websocket-version").equals("13")
+                && !head.header("sec-websocket-key").isEmpty()
+                && Arrays.stream(head.header("connection").split(","))
+                        .anyMatch(word -> word.trim().equalsIgnoreCase("upgrade"));
     }
 
     private static HttpRequestHead authorized(HttpRequestHead head) {
@@ -129,22 +114,38 @@ final class SocketChannel extends SimpleChannelInboundHandler<WebSocketFrame> im
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, WebSocketFrame frame) {
+        input.decoded();
+        byte[] bytes = ByteBufUtil.getBytes(frame.content());
         switch (frame) {
-            case CloseWebSocketFrame close -> close(close.retain());
-            case PingWebSocketFrame ping ->
-                    channel.writeAndFlush(new PongWebSocketFrame(ping.content().retain()));
-            case PongWebSocketFrame pong -> {}
+            case CloseWebSocketFrame _ ->
+                    close(new CloseWebSocketFrame(true, 0, Unpooled.wrappedBuffer(bytes)));
+            case PingWebSocketFrame _ ->
+                    writes.write(
+                            new PongWebSocketFrame(Unpooled.wrappedBuffer(bytes)), bytes.length);
+            case PongWebSocketFrame _ -> {}
             default -> {
                 if (socket != null) {
-                    socket.message(ByteBufUtil.getBytes(frame.content()));
-                    channel.config().setAutoRead(!socket.isBusy());
+                    socket.message(bytes, frame.isFinalFragment());
                 }
             }
         }
+        readIfWanted();
+    }
+
+    /** A client that doesn't read, or is ahead of the service, stops being read. */
+    private void readIfWanted() {
+        channel.config().setAutoRead(writes.isReady() && (socket == null || !socket.isBusy()));
+    }
+
+    private void ready() {
+        if (socket != null) {
+            socket.ready();
+        }
+        readIfWanted();
     }
 
     private void close(WebSocketFrame frame) {
-        channel.writeAndFlush(frame).addListener(done -> channel.close());
+        writes.write(frame, 0).addListener(done -> channel.close());
     }
 
     @Override
@@ -152,6 +153,7 @@ final class SocketChannel extends SimpleChannelInboundHandler<WebSocketFrame> im
         if (socket != null) {
             socket.gone();
         }
+        share.close();
         context.fireChannelInactive();
     }
 
@@ -168,8 +170,13 @@ final class SocketChannel extends SimpleChannelInboundHandler<WebSocketFrame> im
     }
 
     @Override
+    public Share share() {
+        return share;
+    }
+
+    @Override
     public void taken() {
-        channel.config().setAutoRead(true);
+        readIfWanted();
     }
 
     @Override
@@ -183,31 +190,17 @@ final class SocketChannel extends SimpleChannelInboundHandler<WebSocketFrame> im
 
     @Override
     public void line(byte[] json) {
-        String text = new String(json, StandardCharsets.UTF_8).stripTrailing();
-        unwritten.addAndGet(json.length);
-        loop().execute(() ->
-                channel.writeAndFlush(
-                                new TextWebSocketFrame(
-                                        Unpooled.copiedBuffer(text, StandardCharsets.UTF_8)))
-                        .addListener(written -> written(json.length)));
-    }
-
-    private void written(int bytes) {
-        int before = unwritten.getAndAdd(-bytes);
-        if (before >= MAX_UNWRITTEN_BYTES && before - bytes < MAX_UNWRITTEN_BYTES) {
-            if (socket != null) {
-                socket.ready();
-            }
-        }
+        int length = json[json.length - 1] == '\n' ? json.length - 1 : json.length;
+        writes.write(new TextWebSocketFrame(Unpooled.wrappedBuffer(json, 0, length)), length);
     }
 
     @Override
     public void end() {
-        loop().execute(() -> close(new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE)));
+        close(new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE));
     }
 
     @Override
     public boolean isReady() {
-        return unwritten.get() < MAX_UNWRITTEN_BYTES;
+        return writes.isReady();
     }
 }

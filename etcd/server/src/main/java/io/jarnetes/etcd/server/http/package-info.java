@@ -1,7 +1,7 @@
 /**
- * A member's HTTP/1.1 API: health, version, metrics and debugging. {@link
+ * A member's HTTP API: health, version, metrics and debugging. {@link
  * io.jarnetes.etcd.server.http.HttpApi} routes the requests, {@link
- * io.jarnetes.etcd.server.http.HttpChannel} handles a connection, and {@link
+ * io.jarnetes.etcd.server.http.SiteService} serves them on a connection, and {@link
  * io.jarnetes.etcd.server.http.HttpListener} is a port that serves only HTTP.
  *
  * <p>Threads: event loops; nothing here blocks.

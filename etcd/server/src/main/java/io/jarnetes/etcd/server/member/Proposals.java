@@ -21,7 +21,8 @@ final class Proposals {
     static final int MAX_WAITING = 10_000;
 
     /** The largest total size of the data of all waiting proposals. */
-    static final long MAX_WAITING_BYTES = 128L << 20;
+    static final long MAX_WAITING_BYTES =
+            Math.min(128L << 20, Runtime.getRuntime().maxMemory() / 6);
 
     private record Waiter(
             CompletableFuture<ApplyResult> future, Executor where, long atNanos, int bytes) {}

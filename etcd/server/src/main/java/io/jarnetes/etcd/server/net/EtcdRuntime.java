@@ -1,6 +1,8 @@
 package io.jarnetes.etcd.server.net;
 
 import io.jarnetes.base.NettyTransport;
+import io.jarnetes.etcd.server.budget.ClientWork;
+import io.jarnetes.etcd.server.budget.MemoryBudget;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -11,14 +13,21 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads that members of one process share.
+ * The threads and the memory that members of one process share.
  *
  * @param loops event loops for the network; epoll if available
  * @param background a bounded pool for long ranges, hashes, passwords and compaction
  * @param commits commits of databases and streams of their contents; at most one task for each
  *     member
+ * @param memory what the clients of all members may occupy
+ * @param clientWork the way into the background pool for clients' requests
  */
-public record EtcdRuntime(EventLoopGroup loops, ExecutorService background, ExecutorService commits)
+public record EtcdRuntime(
+        EventLoopGroup loops,
+        ExecutorService background,
+        ExecutorService commits,
+        MemoryBudget memory,
+        ClientWork clientWork)
         implements AutoCloseable {
     private static final int BACKGROUND_THREADS = 2;
     private static final long IDLE_SECONDS = 10;
@@ -49,7 +58,12 @@ public record EtcdRuntime(EventLoopGroup loops, ExecutorService background, Exec
         ExecutorService commits =
                 Executors.newCachedThreadPool(
                         Thread.ofPlatform().name("etcd-commit-", 0).daemon().factory());
-        return new EtcdRuntime(loops, background, commits);
+        return new EtcdRuntime(
+                loops,
+                background,
+                commits,
+                MemoryBudget.ofHeap(),
+                new ClientWork(background, BACKGROUND_THREADS));
     }
 
     /** The threads for connections between members. */

@@ -50,9 +50,8 @@ public record ServedTls(
                             + " --peer-key-file)");
         }
         TlsContexts clients = contexts(config, config.clientTls(), "client", urls.listenClient());
-        // gRPC clients offer only h2. Clients that offer both protocols get HTTP/1.1, because the
-        // HTTP handlers don't support HTTP/2.
-        Supplier<SslContext> forClients = clients.server("http/1.1", "h2");
+        // Proxies offer both protocols for gRPC too, so h2 must win.
+        Supplier<SslContext> forClients = clients.server("h2", "http/1.1");
         String missing = "TLS key/cert (--cert-file, --key-file) must be provided for ";
         for (URI url : urls.listenClient()) {
             require(url, forClients, missing + "client url " + url + " with HTTPS scheme");

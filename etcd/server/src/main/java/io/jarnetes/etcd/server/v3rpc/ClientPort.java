@@ -4,14 +4,17 @@ import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.server.config.EtcdConfig;
+import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.server.config.MemberOptions;
 import io.jarnetes.etcd.server.config.MemberOptions.Feature;
+import io.jarnetes.etcd.server.gateway.Dialect;
 import io.jarnetes.etcd.server.gateway.Gateway;
 import io.jarnetes.etcd.server.grpc.GrpcLimits;
 import io.jarnetes.etcd.server.grpc.GrpcServer;
+import io.jarnetes.etcd.server.grpc.PortTls;
 import io.jarnetes.etcd.server.grpc.Traffic;
 import io.jarnetes.etcd.server.http.HttpApi;
-import io.jarnetes.etcd.server.http.HttpChannel;
+import io.jarnetes.etcd.server.http.SiteService;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.metrics.ServerMetrics;
 import io.jarnetes.etcd.server.tasks.Downgrades;
@@ -21,17 +24,15 @@ import io.jarnetes.etcd.server.v3rpc.call.CallInterceptor;
 import io.jarnetes.etcd.server.v3rpc.call.Rpc;
 import io.jarnetes.etcd.server.v3rpc.watch.LeaderLosses;
 import io.jarnetes.etcd.server.v3rpc.watch.WatchService;
-import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** The port for clients: gRPC, and HTTP/1.1 on the same addresses, plain or TLS. */
+/** The port for clients: gRPC, and other HTTP on the same addresses, plain or TLS. */
 public final class ClientPort implements AutoCloseable {
     private static final Duration GRACE = Duration.ofMillis(300);
 
@@ -78,11 +79,11 @@ public final class ClientPort implements AutoCloseable {
         metrics.beforeText(() -> services.forEach(interceptor::countFromZero));
         this.server =
                 new GrpcServer(
-                        member.runtime().loops(),
+                        member.runtime(),
                         services,
                         limits(member.config()),
                         new Traffic(metrics.clientReceivedBytes::add, metrics.clientSentBytes::add),
-                        http == null ? null : () -> HttpChannel.handlers(http),
+                        http == null ? null : new SiteService(http, false),
                         log);
     }
 
@@ -98,8 +99,10 @@ public final class ClientPort implements AutoCloseable {
     /** Lets the HTTP API call these services too, unless {@code --enable-grpc-gateway} is off. */
     public void serveGateway(HttpApi api) {
         if (member.config().options().http().gateway()) {
+            Dialect dialect =
+                    member.config().compatibility() == Compatibility.V3_5 ? Dialect.V1 : Dialect.V2;
             api.serve(
-                    new Gateway(services, member.config().limits().maxMessageBytes()),
+                    new Gateway(services, member.config().limits().maxMessageBytes(), dialect),
                     ClientPort::commonName);
         }
     }
@@ -120,13 +123,12 @@ public final class ClientPort implements AutoCloseable {
     /**
      * Listens on one more address.
      *
-     * @param tls called for each connection; null for plain connections
+     * @param tls null for plain connections
      * @return the port
      * @throws IOException if it can't listen on the address, or this object was closed in the
      *     meantime
      */
-    public int listen(SocketAddress address, @Nullable Supplier<SslContext> tls)
-            throws IOException {
+    public int listen(SocketAddress address, @Nullable PortTls tls) throws IOException {
         try {
             return server.listen(address, tls, member.config().options().reusePort());
         } catch (IOException e) {

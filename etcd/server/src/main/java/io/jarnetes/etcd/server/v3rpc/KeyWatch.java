@@ -3,6 +3,7 @@ package io.jarnetes.etcd.server.v3rpc;
 import io.grpc.Status;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.storage.mvcc.kv.KeyRange;
+import io.jarnetes.etcd.storage.mvcc.watch.WatchConsumer;
 import io.jarnetes.etcd.storage.mvcc.watch.WatchResponse;
 import io.jarnetes.etcd.storage.mvcc.watch.WatchStream;
 import java.util.List;
@@ -11,8 +12,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /** A watcher inside the member, whose responses a virtual thread waits for. */
-final class KeyWatch implements AutoCloseable {
+final class KeyWatch implements AutoCloseable, WatchConsumer {
     private static final int MAX_QUEUED = 256;
+
+    /**
+     * The thread may be waiting for a client that doesn't read, so larger responses don't queue up.
+     */
+    private static final int MAX_QUEUED_BYTES = 1 << 10;
 
     /** Wakes the waiting thread when no more responses will come. */
     private static final WatchResponse GONE = new WatchResponse(-1, List.of(), 0, 0);
@@ -21,7 +27,7 @@ final class KeyWatch implements AutoCloseable {
     private final WatchStream stream;
 
     private KeyWatch(EtcdMember member) {
-        stream = member.stores().mvcc().newWatchStream(this::offer);
+        stream = member.stores().mvcc().newWatchStream(this);
     }
 
     /**
@@ -37,8 +43,15 @@ final class KeyWatch implements AutoCloseable {
         return watch;
     }
 
-    private boolean offer(WatchResponse response) {
-        return queue.size() < MAX_QUEUED && queue.add(response);
+    @Override
+    public boolean hasRoom() {
+        return queue.isEmpty();
+    }
+
+    @Override
+    public boolean offer(WatchResponse response) {
+        return queue.size() < (response.bytes() > MAX_QUEUED_BYTES ? 1 : MAX_QUEUED)
+                && queue.add(response);
     }
 
     /**

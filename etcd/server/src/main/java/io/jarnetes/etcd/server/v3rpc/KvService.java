@@ -29,6 +29,7 @@ import io.jarnetes.etcd.server.apply.Quota;
 import io.jarnetes.etcd.server.apply.ServerError;
 import io.jarnetes.etcd.server.apply.Stores;
 import io.jarnetes.etcd.server.apply.Txns;
+import io.jarnetes.etcd.server.budget.Share;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.server.member.Caller;
 import io.jarnetes.etcd.server.member.EtcdMember;
@@ -178,7 +179,7 @@ final class KvService extends KVGrpc.KVImplBase {
                         () ->
                                 read(
                                         request.getSerializable(),
-                                        RangeCost.isLarge(request),
+                                        new RangeCost(stores.mvcc().keys()).isLarge(request),
                                         who -> guard.range(who, request),
                                         work));
     }
@@ -208,17 +209,16 @@ final class KvService extends KVGrpc.KVImplBase {
             Consumer<AuthInfo> check,
             Function<Runnable, T> work) {
         Caller caller = rpc.caller();
-        Executor loop = Rpc.here();
-        Executor where = large ? member.runtime().background() : loop;
+        Share share = rpc.share();
         Supplier<T> checked = () -> checked(caller, check, work);
         if (serializable) {
             return large
-                    ? CompletableFuture.supplyAsync(checked, where)
+                    ? rpc.background(share, checked)
                     : CompletableFuture.completedFuture(checked.get());
         }
         return large
-                ? member.linearizable().thenApplyAsync(v -> checked.get(), where)
-                : member.linearizable(loop).thenApply(v -> checked.get());
+                ? member.linearizable().thenCompose(v -> rpc.background(share, checked))
+                : member.linearizable(Rpc.here()).thenApply(v -> checked.get());
     }
 
     private <T extends @Nullable Object> T checked(
@@ -292,7 +292,8 @@ final class KvService extends KVGrpc.KVImplBase {
                                     () ->
                                             read(
                                                     Txns.isSerializable(request),
-                                                    RangeCost.isLarge(request),
+                                                    new RangeCost(stores.mvcc().keys())
+                                                            .isLarge(request),
                                                     who -> guard.txn(who, request),
                                                     allowed ->
                                                             andThen(

@@ -21,6 +21,7 @@ import io.jarnetes.etcd.server.apply.Messages;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.v3rpc.call.Rpc;
 import io.jarnetes.etcd.storage.mvcc.kv.Event;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -92,6 +93,9 @@ final class Session {
         try {
             return answer.get();
         } catch (ExecutionException e) {
+            if (e.getCause() instanceof CancellationException) {
+                throw new GoneException();
+            }
             throw e.getCause() instanceof RuntimeException known
                     ? known
                     : new IllegalStateException(e.getCause());

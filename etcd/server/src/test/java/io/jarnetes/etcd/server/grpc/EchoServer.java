@@ -10,6 +10,7 @@ import io.grpc.Status;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ServerCalls;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -34,6 +35,7 @@ final class EchoServer implements AutoCloseable {
 
     private final EventLoopGroup loops =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    final EtcdRuntime runtime = EtcdRuntime.over(loops);
     private final BlockingQueue<Manual> manual = new LinkedBlockingQueue<>();
     final GrpcServer server;
     final int port;
@@ -67,7 +69,7 @@ final class EchoServer implements AutoCloseable {
                         .build();
         server =
                 new GrpcServer(
-                        loops, List.of(service), limits, Traffic.UNCOUNTED, null, Log.none());
+                        runtime, List.of(service), limits, Traffic.UNCOUNTED, null, Log.none());
         port =
                 server.listen(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null, false);
@@ -97,7 +99,7 @@ final class EchoServer implements AutoCloseable {
     @Override
     public void close() {
         server.close(Duration.ZERO);
-        loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
+        runtime.close();
     }
 
     /** The service's side of a call, which notes its events. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.jarnetes.base.Eventually;
 import io.jarnetes.etcd.server.grpc.EchoServer.Manual;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import java.time.Duration;
@@ -118,6 +119,29 @@ class GrpcConnectionTest {
             assertThat(service.event()).isEqualTo("message of 16376");
         }
         assertThat(service.event()).isEqualTo("half closed");
+    }
+
+    @Test
+    void aClientThatDoesNotReadIsNotReadAndItsMemoryComesBack() throws Exception {
+        long idle = server.runtime.memory().usedBytes();
+        client.initialWindow(8);
+        expect("SETTINGS ack");
+        Manual service = begin(1);
+        service.call.sendMessage(text("x".repeat(40_000)));
+        expect("HEADERS 1 " + GRPC, "DATA 1 of 8");
+        service.call.request(16);
+        for (int i = 0; i < 16; i++) {
+            client.data(1, FULL_FRAME, false);
+        }
+        expect("WINDOW 0 +262144");
+        echo(3);
+        assertThat(server.runtime.memory().usedBytes()).isGreaterThan(idle + 262_144);
+
+        client.widenWindow(1, 10_000);
+        expect("DATA 1 of 10000", "WINDOW 1 +262144");
+        client.cancel(1);
+        Eventually.until(
+                "the call's memory to be free", () -> server.runtime.memory().usedBytes() == idle);
     }
 
     @Test

@@ -3,10 +3,13 @@ package io.jarnetes.etcd.server.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.log.Log;
+import io.jarnetes.etcd.server.budget.MemoryBudget;
+import io.jarnetes.etcd.server.http.SiteService;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -17,9 +20,14 @@ class ProtocolSnifferTest {
     ProtocolSnifferTest() {
         ServerContext server =
                 new ServerContext(
-                        new Methods(List.of()), EchoServer.LIMITS, Traffic.UNCOUNTED, Log.none());
+                        new Methods(List.of()),
+                        EchoServer.LIMITS,
+                        Traffic.UNCOUNTED,
+                        new SiteService(_ -> new CompletableFuture<>(), false),
+                        Log.none());
         channel.freezeTime();
-        channel.pipeline().addLast(new ProtocolSniffer(server, List::of));
+        channel.pipeline()
+                .addLast(new ProtocolSniffer(server, MemoryBudget.ofHeap().connect(_ -> {})));
     }
 
     @Test
@@ -31,7 +39,7 @@ class ProtocolSnifferTest {
 
     @Test
     void aConnectionThatHasShownItsProtocolStaysOpen() {
-        receive("GET /health");
+        receive("GET /health HTTP/1.1\r\n\r\n");
         assertThat(isOpenAfter(600)).isTrue();
         channel.finishAndReleaseAll();
     }

@@ -1,6 +1,7 @@
 package io.jarnetes.etcd.server.grpc;
 
 import com.google.protobuf.MessageLite;
+import io.jarnetes.etcd.rpc.wire.Http2;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -21,6 +22,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.StringJoiner;
 
 /** A client that writes single frames of HTTP/2, and reads each of the server's as a line. */
@@ -74,6 +76,26 @@ final class RawClient implements AutoCloseable {
         write(Http2FrameTypes.DATA, last ? Http2Flags.END_STREAM : 0, stream, bytes);
     }
 
+    /** Sends any amount in full frames, without regard to the window. */
+    void send(int stream, byte[] bytes) throws IOException {
+        for (int at = 0; at < bytes.length; at += Http2.MAX_PAYLOAD_BYTES) {
+            data(
+                    stream,
+                    Arrays.copyOfRange(
+                            bytes, at, Math.min(bytes.length, at + Http2.MAX_PAYLOAD_BYTES)),
+                    false);
+        }
+    }
+
+    /** Skips frames up to one that begins with this pattern, or the end of the connection. */
+    String await(String pattern) throws IOException, Http2Exception {
+        String frame = read();
+        while (!frame.matches("(" + pattern + ").*|" + CLOSED)) {
+            frame = read();
+        }
+        return frame;
+    }
+
     void initialWindow(int bytes) throws IOException {
         ByteBuffer setting =
                 ByteBuffer.allocate(6).putChar(Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE);
@@ -101,7 +123,7 @@ final class RawClient implements AutoCloseable {
                 ByteBuffer.allocate(8).putLong(data).array());
     }
 
-    private void write(byte type, int flags, int stream, byte[] payload) throws IOException {
+    void write(byte type, int flags, int stream, byte[] payload) throws IOException {
         ByteBuffer frame = ByteBuffer.allocate(9 + payload.length);
         frame.putInt(payload.length << 8 | type).put((byte) flags).putInt(stream).put(payload);
         out.write(frame.array());

@@ -7,15 +7,21 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
+import io.jarnetes.base.RandomInput;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.rpc.RandomFrames;
+import io.jarnetes.etcd.rpc.wire.FrameWriter;
 import io.jarnetes.etcd.rpc.wire.Http2;
+import io.jarnetes.etcd.rpc.wire.RequestEncoder;
+import io.jarnetes.etcd.server.budget.MemoryBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +53,36 @@ class ServerRandomFramesTest {
         assertThat(seen).contains("message", "complete", "cancel");
     }
 
+    @Test
+    void damagedHeaderBlocksEndAtMostTheConnection() {
+        byte[] usual =
+                new RequestEncoder(false, "localhost")
+                        .encode("/test/Manual", Map.of("token", "t"), 1_000_000);
+        byte[] huffman = HexFormat.of().parseHex("3f8101828684418cf1e3c2e5f23a6ba0ab90f4ffbe");
+        RandomInput.ofBytes("HPACK", List.of(usual, huffman))
+                .feed(
+                        1_000,
+                        block -> {
+                            EmbeddedChannel channel = connect(new ArrayList<>());
+                            FrameWriter client =
+                                    new FrameWriter() {
+                                        @Override
+                                        protected void write(byte[] frames, int length) {
+                                            if (channel.isOpen()) {
+                                                channel.writeInbound(
+                                                        Unpooled.copiedBuffer(frames, 0, length));
+                                            }
+                                        }
+                                    };
+                            client.headers(1, block, false);
+                            client.headers(3, block, true);
+                            client.flush();
+                            assertThat(sentTypes(channel).contains(Http2.GO_AWAY))
+                                    .isEqualTo(!channel.isOpen());
+                            channel.finishAndReleaseAll();
+                        });
+    }
+
     private static EmbeddedChannel connect(List<Echo> calls) {
         ServerServiceDefinition service =
                 ServerServiceDefinition.builder("test")
@@ -63,10 +99,14 @@ class ServerRandomFramesTest {
                         new Methods(List.of(service)),
                         EchoServer.LIMITS,
                         Traffic.UNCOUNTED,
+                        null,
                         Log.none());
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.freezeTime();
-        channel.pipeline().addLast(new GrpcConnection(channel, server));
+        channel.pipeline()
+                .addLast(
+                        new GrpcConnection(
+                                channel, server, MemoryBudget.ofHeap().connect(_ -> {})));
         return channel;
     }
 

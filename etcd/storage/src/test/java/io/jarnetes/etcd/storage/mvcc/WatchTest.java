@@ -179,6 +179,20 @@ class WatchTest {
     }
 
     @Test
+    void largeRefusedEventsAreReadAgainInBatchesOfLimitedSize() {
+        watch("k", "", 0);
+        room = 0;
+        for (int i = 0; i < 3; i++) {
+            put("k", "x".repeat(2 << 20));
+        }
+        assertThat(store.syncVictims()).isFalse();
+        assertThat(store.syncWatchers()).isFalse();
+        room = Integer.MAX_VALUE;
+        sync();
+        assertThat(taken()).containsExactly("0 3 [PUT k@2, PUT k@3]", "0 4 [PUT k@4]");
+    }
+
+    @Test
     void filteredEventsAndEmptyResponsesAreNotSent() {
         watch("k", "", 0, WatchFilter.NOPUT);
         watch("k", "", 0, WatchFilter.NODELETE);

@@ -18,10 +18,14 @@ import io.jarnetes.base.metrics.Metrics.Histogram;
 import io.jarnetes.etcd.rpc.GrpcStatus;
 import io.jarnetes.etcd.rpc.MetadataKeys;
 import io.jarnetes.etcd.server.apply.ServerError;
+import io.jarnetes.etcd.server.budget.Share;
+import io.jarnetes.etcd.server.grpc.CallAttributes;
 import io.jarnetes.etcd.server.member.Caller;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.metrics.ServerMetrics;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -33,12 +37,19 @@ import org.jspecify.annotations.Nullable;
  * is none, and counts.
  */
 public final class CallInterceptor implements ServerInterceptor {
-    private static final Context.Key<Caller> CALLER = Context.key("caller");
-    private static final Context.Key<Boolean> REQUIRES_LEADER = Context.key("requires-leader");
+    private static final Context.Key<Present> PRESENT = Context.key("call");
+
+    /** Clients choose their version, and each one becomes a series of a metric for good. */
+    private static final int MAX_VERSIONS = 64;
+
+    private static final int MAX_VERSION_CHARS = 64;
+
+    private record Present(Caller caller, boolean requiresLeader, Share share) {}
 
     private final EtcdMember member;
     private final Statuses statuses;
     private final RequestStats stats;
+    private final Set<String> versions = ConcurrentHashMap.newKeySet();
     private final Map<MethodDescriptor<?, ?>, MethodMetrics> methods = new ConcurrentHashMap<>();
 
     private record MethodMetrics(
@@ -54,8 +65,14 @@ public final class CallInterceptor implements ServerInterceptor {
                 @Override
                 public void onMessage(Q message) {
                     received.inc();
-                    call.request = message;
+                    call.request = call.unary ? message : null;
                     super.onMessage(message);
+                }
+
+                @Override
+                public void onCancel() {
+                    call.countEnd(Status.Code.CANCELLED);
+                    super.onCancel();
                 }
             };
         }
@@ -77,8 +94,12 @@ public final class CallInterceptor implements ServerInterceptor {
 
     /** The present caller; anonymous outside of a call. */
     static Caller caller() {
-        Caller caller = CALLER.get();
-        return caller == null ? Caller.ANONYMOUS : caller;
+        Present present = PRESENT.get();
+        return present == null ? Caller.ANONYMOUS : present.caller();
+    }
+
+    static Share share() {
+        return Objects.requireNonNull(PRESENT.get(), "outside of a call").share();
     }
 
     @Override
@@ -86,11 +107,8 @@ public final class CallInterceptor implements ServerInterceptor {
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         MethodMetrics metrics = methods.computeIfAbsent(call.getMethodDescriptor(), this::metrics);
         metrics.started().inc();
-        String version = headers.get(MetadataKeys.CLIENT_API_VERSION);
-        member.metrics()
-                .clientRequests
-                .with(metrics.kind(), version == null ? "unknown" : version)
-                .inc();
+
+        member.metrics().clientRequests.with(metrics.kind(), version(headers)).inc();
         Counted<Q, R> counted = new Counted<>(call, metrics);
         boolean requiresLeader = "true".equals(headers.get(MetadataKeys.HAS_LEADER));
         if (requiresLeader && !member.hasLeader()) {
@@ -99,11 +117,11 @@ public final class CallInterceptor implements ServerInterceptor {
             return new ServerCall.Listener<>() {};
         }
         Caller caller = caller(call, headers);
-        if (caller == Caller.ANONYMOUS && !requiresLeader) {
-            return metrics.counting(counted, next.startCall(counted, headers));
-        }
         Context context =
-                Context.current().withValues(CALLER, caller, REQUIRES_LEADER, requiresLeader);
+                Context.current()
+                        .withValue(
+                                PRESENT,
+                                new Present(caller, requiresLeader, CallAttributes.share(call)));
         CompletableFuture<Void> known = member.tokenKnown(caller);
         if (known == null) {
             return metrics.counting(
@@ -132,14 +150,29 @@ public final class CallInterceptor implements ServerInterceptor {
 
     /** Whether this stream should end when its member loses the leader. */
     public static boolean requiresLeader() {
-        return Boolean.TRUE.equals(REQUIRES_LEADER.get());
+        Present present = PRESENT.get();
+        return present != null && present.requiresLeader();
+    }
+
+    private String version(Metadata headers) {
+        String version = headers.get(MetadataKeys.CLIENT_API_VERSION);
+        if (version == null || version.length() > MAX_VERSION_CHARS) {
+            return "unknown";
+        }
+        if (!versions.contains(version) && versions.size() < MAX_VERSIONS) {
+            versions.add(version);
+        }
+        return versions.contains(version) ? version : "unknown";
     }
 
     private static Caller caller(ServerCall<?, ?> call, Metadata headers) {
         String token = headers.get(MetadataKeys.TOKEN);
         token = token == null ? headers.get(MetadataKeys.AUTHORIZATION) : token;
         SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-        String name = session == null ? "" : commonName(session);
+        String name =
+                session == null || headers.containsKey(MetadataKeys.GATEWAY)
+                        ? ""
+                        : commonName(session);
         return token == null && name.isEmpty()
                 ? Caller.ANONYMOUS
                 : new Caller(token == null ? "" : token, name);
@@ -205,11 +238,20 @@ public final class CallInterceptor implements ServerInterceptor {
         private final boolean unary;
         private @Nullable Q request;
         private boolean answered;
+        private boolean ended;
 
         Counted(ServerCall<Q, R> call, MethodMetrics metrics) {
             super(call);
             this.metrics = metrics;
             this.unary = metrics.kind().equals("unary");
+        }
+
+        /** A service may still close a call that was cancelled; only the first end counts. */
+        synchronized void countEnd(Status.Code code) {
+            if (!ended) {
+                ended = true;
+                handled(metrics, code).inc();
+            }
         }
 
         @Override
@@ -224,7 +266,7 @@ public final class CallInterceptor implements ServerInterceptor {
 
         @Override
         public void close(Status status, Metadata trailers) {
-            handled(metrics, status.getCode()).inc();
+            countEnd(status.getCode());
             if (metrics.seconds() != null) {
                 metrics.seconds().observeSince(start);
             }

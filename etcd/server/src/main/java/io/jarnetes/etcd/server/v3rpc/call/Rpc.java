@@ -5,6 +5,7 @@ import io.grpc.stub.StreamObserver;
 import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.ResponseHeader;
 import io.jarnetes.etcd.server.apply.ServerError;
+import io.jarnetes.etcd.server.budget.Share;
 import io.jarnetes.etcd.server.member.Caller;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.netty.util.internal.ThreadExecutorMap;
@@ -37,6 +38,17 @@ public final class Rpc {
 
     public Caller caller() {
         return CallInterceptor.caller();
+    }
+
+    /** The memory of the present call, which is closed when the call is over. */
+    public Share share() {
+        return CallInterceptor.share();
+    }
+
+    /** Runs slow work of a call on the background pool, unless the call ends before its turn. */
+    public <T extends @Nullable Object> CompletableFuture<T> background(
+            Share call, Supplier<T> work) {
+        return member.runtime().clientWork().submit(call, work);
     }
 
     /** The event loop of this call, where its response is written most efficiently. */

@@ -83,7 +83,7 @@ public final class Statuses {
                     AUTH_OLD_REVISION ->
                     Status.Code.INVALID_ARGUMENT;
             case LEASE_NOT_FOUND -> Status.Code.NOT_FOUND;
-            case NO_SPACE, TOO_MANY_REQUESTS -> Status.Code.RESOURCE_EXHAUSTED;
+            case NO_SPACE, TOO_MANY_REQUESTS, RESPONSE_TOO_LARGE -> Status.Code.RESOURCE_EXHAUSTED;
             case CORRUPT -> Status.Code.DATA_LOSS;
             // Upstream's table has no entries for these, so they get the code Unknown.
             case UNKNOWN_METHOD, CANCELED, TIMEOUT_LEADER_TRANSFER, NOT_ENOUGH_STARTED_MEMBERS ->

@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.v3rpc.watch;
 
+import io.jarnetes.etcd.server.budget.Share;
 import io.jarnetes.etcd.storage.mvcc.kv.Event;
 import io.jarnetes.etcd.storage.mvcc.watch.WatchResponse;
 import java.util.ArrayList;
@@ -7,6 +8,8 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,17 +31,54 @@ final class WatchQueue {
     /** The largest size of keys and values in a merged response. */
     static final long MERGED_BYTES = 64 << 10;
 
+    /** This much may always wait, so that small events pass while memory is short. */
+    private static final long LEAST_BYTES = 2 << 10;
+
+    /** More only waits if it is a single response. */
+    private static final long MOST_BYTES = 16 << 20;
+
+    private final Share share;
+    private final BooleanSupplier clientReads;
+    private final AtomicLong heldBytes = new AtomicLong();
     private final Queue<WatchResponse> queue = new ConcurrentLinkedQueue<>();
     private final AtomicInteger size = new AtomicInteger();
 
-    /** Adds a response; returns false if the queue is full. */
+    WatchQueue(Share share, BooleanSupplier clientReads) {
+        this.share = share;
+        this.clientReads = clientReads;
+    }
+
+    /** Adds a response; returns false if the queue is full or memory is short. */
     boolean offer(WatchResponse response) {
-        if (size.get() >= MOST) {
+        if (size.get() >= MOST || !takeMemory(cost(response))) {
             return false;
         }
         size.incrementAndGet();
         queue.add(response);
         return true;
+    }
+
+    /** The events of one revision must pass, however many they are. */
+    private long cost(WatchResponse response) {
+        return Math.min(response.bytes(), share.limitBytes() / 4);
+    }
+
+    private boolean takeMemory(long bytes) {
+        long sum = heldBytes.get() + bytes;
+        if (sum <= LEAST_BYTES) {
+            share.add(bytes);
+        } else if (isIdle()
+                ? !share.tryReserve(bytes)
+                : sum > MOST_BYTES || !share.trySpare(bytes)) {
+            return false;
+        }
+        heldBytes.addAndGet(bytes);
+        return true;
+    }
+
+    /** Whether a response would be sent at once. */
+    boolean isIdle() {
+        return size.get() == 0 && clientReads.getAsBoolean();
     }
 
     /**
@@ -50,7 +90,7 @@ final class WatchQueue {
         if (first == null) {
             return null;
         }
-        size.decrementAndGet();
+        taken(first);
         return crowd && hasEvents(first) ? merged(first) : first;
     }
 
@@ -66,13 +106,20 @@ final class WatchQueue {
                 break;
             }
             queue.remove();
-            size.decrementAndGet();
+            taken(next);
             events.addAll(next.events());
             last = next;
         }
         return last == first
                 ? first
                 : new WatchResponse(first.watchId(), List.copyOf(events), last.revision(), 0);
+    }
+
+    private void taken(WatchResponse response) {
+        long bytes = cost(response);
+        size.decrementAndGet();
+        heldBytes.addAndGet(-bytes);
+        share.add(-bytes);
     }
 
     private static boolean hasEvents(WatchResponse response) {

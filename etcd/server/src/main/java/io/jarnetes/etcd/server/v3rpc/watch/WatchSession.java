@@ -7,21 +7,20 @@ import io.grpc.stub.StreamObserver;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchCreateRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchResponse;
+import io.jarnetes.etcd.rpc.wire.Refusal;
 import io.jarnetes.etcd.server.apply.Messages;
 import io.jarnetes.etcd.server.apply.ServerError;
+import io.jarnetes.etcd.server.budget.BufferSize;
+import io.jarnetes.etcd.server.budget.Share;
 import io.jarnetes.etcd.server.member.Caller;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.metrics.LatencyMetrics;
 import io.jarnetes.etcd.server.v3rpc.call.Rpc;
-import io.jarnetes.etcd.storage.auth.AuthException;
-import io.jarnetes.etcd.storage.auth.AuthInfo;
 import io.jarnetes.etcd.storage.mvcc.kv.MvccException;
-import io.jarnetes.etcd.storage.mvcc.watch.WatchFilter;
+import io.jarnetes.etcd.storage.mvcc.watch.WatchConsumer;
 import io.jarnetes.etcd.storage.mvcc.watch.WatchStream;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +32,13 @@ import org.jspecify.annotations.Nullable;
  * else happens on the call's event loop, so a created answer always goes out before the first
  * events of its watcher.
  */
-final class WatchSession implements StreamObserver<WatchRequest>, LeaderLosses.Stream {
+final class WatchSession
+        implements StreamObserver<WatchRequest>, LeaderLosses.Stream, WatchConsumer {
+    /** An estimate of a watcher's memory, without its keys. */
+    private static final int WATCHER_BYTES = 512;
+
+    private static final String TOO_LARGE =
+            "etcdserver: the events of one revision are too large for the server's memory; watch with fragments";
     private static final ByteString ZERO_KEY = ByteString.copyFrom(new byte[1]);
 
     private final Rpc rpc;
@@ -43,9 +48,23 @@ final class WatchSession implements StreamObserver<WatchRequest>, LeaderLosses.S
     private final Caller caller;
     private final WatchStream stream;
     private final Map<Long, Watched> watched = new HashMap<>();
-    private final WatchQueue queue = new WatchQueue();
+    private final Share share;
+    private final WatchQueue queue;
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final WatchMessages messages;
+    private final BufferSize sendingSize;
+
+    /** The events whose first messages were sent. */
+    private @Nullable EventMessages sending;
+
+    /**
+     * A request that waits for those, because clients drop fragments if something comes between.
+     */
+    private @Nullable WatchRequest deferred;
+
+    /** Whether the store has events that the queue has refused. */
+    private volatile boolean behind;
+
     private volatile boolean over;
     private volatile @Nullable Future<?> nextReport;
 
@@ -54,6 +73,7 @@ final class WatchSession implements StreamObserver<WatchRequest>, LeaderLosses.S
         final boolean prevKv;
         final boolean fragment;
         final boolean progress;
+        final long bytes;
 
         /** Whether nothing was sent since progress was last due. */
         boolean quiet = true;
@@ -62,6 +82,7 @@ final class WatchSession implements StreamObserver<WatchRequest>, LeaderLosses.S
             prevKv = request.getPrevKv();
             fragment = request.getFragment();
             progress = request.getProgressNotify();
+            bytes = WATCHER_BYTES + 2L * (request.getKey().size() + request.getRangeEnd().size());
         }
     }
 
@@ -72,22 +93,34 @@ final class WatchSession implements StreamObserver<WatchRequest>, LeaderLosses.S
         this.call = call;
         this.loop = loop;
         this.caller = caller;
-        this.stream = member.stores().mvcc().newWatchStream(this::offer);
+        this.share = rpc.share();
+        this.queue = new WatchQueue(share, call::isReady);
+        this.sendingSize = new BufferSize(share);
+        this.stream = member.stores().mvcc().newWatchStream(this);
         this.messages = new WatchMessages(member);
     }
 
     void open() {
         call.setOnReadyHandler(guarded(this::drain));
         call.setOnCancelHandler(this::end);
+        call.disableAutoRequest();
+        call.request(1);
     }
 
     // Called by the store, on any thread
 
-    private boolean offer(io.jarnetes.etcd.storage.mvcc.watch.WatchResponse response) {
+    @Override
+    public boolean hasRoom() {
+        return !behind || queue.isIdle();
+    }
+
+    @Override
+    public boolean offer(io.jarnetes.etcd.storage.mvcc.watch.WatchResponse response) {
         if (over) {
             return true;
         }
         if (!queue.offer(response)) {
+            behind = true;
             return false;
         }
         schedule();
@@ -127,8 +160,13 @@ final class WatchSession implements StreamObserver<WatchRequest>, LeaderLosses.S
 
     private void drain() {
         while (!over && call.isReady()) {
+            if (sending != null) {
+                sendNext(sending);
+                continue;
+            }
             var response = queue.poll();
             if (response == null) {
+                catchUp();
                 return;
             }
             LatencyMetrics latencies = member.metrics().latencies();
@@ -138,6 +176,39 @@ final class WatchSession implements StreamObserver<WatchRequest>, LeaderLosses.S
                 latencies.watched(response.events().size(), began);
             }
         }
+    }
+
+    private void catchUp() {
+        if (behind) {
+            behind = false;
+            member.syncWatchersNow();
+        }
+    }
+
+    private void sendNext(EventMessages events) {
+        WatchResponse message = events.next();
+        call.onNext(message == null ? giveUp(events.watchId()) : message);
+        if (message != null && events.hasNext()) {
+            if (sending == null) {
+                sending = events;
+                sendingSize.set(events.bytes());
+            }
+            return;
+        }
+        sending = null;
+        sendingSize.set(0);
+        WatchRequest request = deferred;
+        if (request != null) {
+            deferred = null;
+            onNext(request);
+        }
+    }
+
+    /** Ends one watcher; the others of the stream go on. */
+    private WatchResponse giveUp(long id) {
+        member.log().warn("cancelled a watcher", "watch-id", id, "error", TOO_LARGE);
+        remove(id);
+        return messages.failed(id, stream.revision(), TOO_LARGE);
     }
 
     private void control(WatchResponse response) {
@@ -160,19 +231,23 @@ final class WatchSession implements StreamObserver<WatchRequest>, LeaderLosses.S
             return;
         }
         if (response.compactRevision() != 0) {
-            watched.remove(id);
+            // Like in upstream, the id stays in use until the client cancels it.
             call.onNext(messages.compacted(id, response.revision(), response.compactRevision()));
         } else if (response.events().isEmpty()) {
             call.onNext(messages.progress(id, response.revision()));
         } else {
             watch.quiet = false;
-            messages.events(response, watch.prevKv, watch.fragment, call::onNext);
+            sendNext(new EventMessages(member, response, watch.prevKv, watch.fragment));
         }
     }
 
     @Override
     public void onNext(WatchRequest request) {
         if (over) {
+            return;
+        }
+        if (sending != null) {
+            deferred = request;
             return;
         }
         switch (request.getRequestUnionCase()) {
@@ -182,30 +257,32 @@ final class WatchSession implements StreamObserver<WatchRequest>, LeaderLosses.S
             case REQUESTUNION_NOT_SET ->
                     member.log().info("invalid watch request received in gRPC stream");
         }
+        call.request(1);
     }
 
     private void create(WatchCreateRequest asked) {
         WatchCreateRequest request =
                 asked.getKey().isEmpty() ? asked.toBuilder().setKey(ZERO_KEY).build() : asked;
-        if (request.getStartRevision() < 0) {
-            control(messages.refused("etcdserver: mvcc: required revision has been compacted"));
-            return;
+        String refusal = WatchRequests.refusal(rpc, caller, request);
+        if (refusal == null) {
+            watch(request);
+        } else {
+            control(messages.refused(refusal));
         }
+    }
+
+    private void watch(WatchCreateRequest request) {
+        Watched watch = new Watched(request);
         try {
-            permit(request);
-        } catch (RuntimeException e) {
-            control(messages.refused(WatchMessages.goError(reason(e))));
-            return;
-        }
-        try {
+            share.reserve(watch.bytes);
             long start = request.getStartRevision();
             long id =
                     stream.watch(
                             request.getWatchId(),
                             Messages.range(request.getKey(), request.getRangeEnd()),
                             start,
-                            filters(request));
-            watched.put(id, new Watched(request));
+                            WatchRequests.filters(request));
+            watched.put(id, watch);
             // Read the revision only after the watcher exists, so that it will see every later
             // change.
             long revision = stream.revision();
@@ -214,57 +291,28 @@ final class WatchSession implements StreamObserver<WatchRequest>, LeaderLosses.S
             if (start != 0 && start <= revision) {
                 member.syncWatchersNow();
             }
+        } catch (Refusal e) {
+            control(messages.refused(e.description()));
         } catch (MvccException e) {
+            share.add(-watch.bytes);
             control(messages.refused(e.code().text()));
         }
     }
 
-    private void permit(WatchCreateRequest request) {
-        AuthInfo who = member.authInfo(caller);
-        member.stores()
-                .auth()
-                .checkRange(
-                        who == null ? AuthInfo.NONE : who,
-                        request.getKey().toByteArray(),
-                        request.getRangeEnd().toByteArray());
-    }
-
-    /**
-     * The status of a refusal. Upstream reports only a few reasons, and says "permission denied"
-     * for all others.
-     */
-    private Status reason(RuntimeException failure) {
-        boolean told =
-                failure instanceof AuthException e
-                        && switch (e.code()) {
-                            case INVALID_AUTH_TOKEN, AUTH_OLD_REVISION, USER_EMPTY -> true;
-                            default -> false;
-                        };
-        return told
-                ? rpc.statuses().of(failure).getStatus()
-                : Status.PERMISSION_DENIED.withDescription("etcdserver: permission denied");
-    }
-
-    private static Set<WatchFilter> filters(WatchCreateRequest request) {
-        Set<WatchFilter> filters = EnumSet.noneOf(WatchFilter.class);
-        for (WatchCreateRequest.FilterType type : request.getFiltersList()) {
-            switch (type) {
-                case NOPUT -> filters.add(WatchFilter.NOPUT);
-                case NODELETE -> filters.add(WatchFilter.NODELETE);
-                case UNRECOGNIZED -> {}
-            }
-        }
-        return filters;
-    }
-
+    /** Like upstream, doesn't answer if the watcher is unknown. */
     private void cancel(long id) {
-        try {
-            stream.cancel(id);
-            watched.remove(id);
+        if (remove(id)) {
             control(messages.canceled(id, stream.revision()));
-        } catch (MvccException e) {
-            // The watcher is unknown. Like upstream, don't answer.
         }
+    }
+
+    private boolean remove(long id) {
+        Watched watch = watched.remove(id);
+        if (watch != null) {
+            stream.cancel(id);
+            share.add(-watch.bytes);
+        }
+        return watch != null;
     }
 
     /** Starts the progress timer when the first watcher asks for progress reports. */

@@ -3,6 +3,7 @@ package io.jarnetes.etcd.server.v3rpc.watch;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.etcd.server.budget.MemoryBudget;
 import io.jarnetes.etcd.storage.mvcc.kv.Event;
 import io.jarnetes.etcd.storage.mvcc.kv.KeyValue;
 import io.jarnetes.etcd.storage.mvcc.watch.WatchResponse;
@@ -12,7 +13,8 @@ import org.junit.jupiter.api.Test;
 
 final class WatchQueueTest {
 
-    private final WatchQueue queue = new WatchQueue();
+    private final MemoryBudget budget = new MemoryBudget(8 << 20, () -> 0);
+    private final WatchQueue queue = new WatchQueue(budget.connect(_ -> {}).open(0), () -> true);
 
     private static WatchResponse put(long watchId, long revision, int valueBytes) {
         KeyValue kv =
@@ -96,5 +98,13 @@ final class WatchQueueTest {
         assertThat(queue.offer(put(7, 5000, 1))).isFalse();
         assertThat(queue.poll()).isNotNull();
         assertThat(queue.offer(put(7, 5000, 1))).isTrue();
+    }
+
+    @Test
+    void aBacklogLeavesHalfOfTheMemoryToOthers() {
+        offer(put(7, 1, 1 << 20), put(7, 2, 1 << 20), put(7, 3, 1 << 20));
+        assertThat(queue.offer(put(7, 4, 1 << 20))).isFalse();
+        assertThat(all()).hasSize(3);
+        assertThat(budget.usedBytes()).isZero();
     }
 }

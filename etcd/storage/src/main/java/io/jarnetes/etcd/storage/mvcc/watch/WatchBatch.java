@@ -11,10 +11,14 @@ import java.util.Map;
 
 /** Events that some watchers have missed, read from the backend in one pass. */
 final class WatchBatch {
+    /** A batch ends after the revision with which it reaches this size. */
+    private static final long ENOUGH_BYTES = 4 << 20;
+
     private final WatcherGroup group = new WatcherGroup();
     private final Map<Watcher, List<Event>> events = new IdentityHashMap<>();
     private final int maxRevisions;
     private int revisions;
+    private long bytes;
     private long lastRevision = -1;
     private long upTo;
 
@@ -41,7 +45,7 @@ final class WatchBatch {
     }
 
     private boolean add(long main, boolean tombstone, MemorySegment stored) {
-        if (main != lastRevision && revisions == maxRevisions) {
+        if (main != lastRevision && (revisions == maxRevisions || bytes >= ENOUGH_BYTES)) {
             // The batch is full. Events of one revision stay together, so it ends before this
             // revision.
             upTo = main - 1;
@@ -63,6 +67,7 @@ final class WatchBatch {
             lastRevision = main;
             revisions++;
         }
+        bytes += stored.byteSize() + (long) Integer.BYTES * takers.size();
         Event event =
                 tombstone
                         ? new Event(Event.Type.DELETE, KeyValue.tombstone(key, main))

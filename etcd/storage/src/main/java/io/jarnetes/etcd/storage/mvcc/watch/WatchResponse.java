@@ -15,6 +15,18 @@ import java.util.List;
  */
 public record WatchResponse(long watchId, List<Event> events, long revision, long compactRevision) {
 
+    /** The objects of an event, or of a response. */
+    private static final int OVERHEAD_BYTES = 96;
+
+    /** An estimate of its memory. */
+    public long bytes() {
+        long bytes = OVERHEAD_BYTES;
+        for (Event event : events) {
+            bytes += OVERHEAD_BYTES + event.kv().key().length + event.kv().value().length;
+        }
+        return bytes;
+    }
+
     /** Whether the response has no events and only reports the revision. */
     public boolean isProgress() {
         return events.isEmpty() && compactRevision == 0;

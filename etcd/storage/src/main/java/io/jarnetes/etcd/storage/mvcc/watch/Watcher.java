@@ -76,4 +76,8 @@ final class Watcher {
     boolean offer(WatchResponse response) {
         return consumer.offer(response);
     }
+
+    boolean hasRoom() {
+        return consumer.hasRoom();
+    }
 }

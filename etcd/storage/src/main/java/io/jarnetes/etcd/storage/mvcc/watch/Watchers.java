@@ -27,6 +27,9 @@ public final class Watchers {
      */
     private static final int MAX_REVISIONS_PER_SYNC = 1000;
 
+    /** A larger response that was refused isn't kept, but read from the backend again. */
+    private static final long MAX_KEPT_BYTES = 1 << 10;
+
     private final LongSupplier storeRevision;
     private final Supplier<History> history;
     private final Object lock = new Object();
@@ -121,13 +124,19 @@ public final class Watchers {
     }
 
     /**
-     * Offers events up to {@code revision} to a watcher, which becomes a victim if its consumer
-     * refuses them.
+     * Offers events up to {@code revision} to a watcher, which falls behind if its consumer refuses
+     * them.
      */
     private void send(Watcher watcher, List<Event> events, long revision) {
         watcher.minRevision = revision + 1;
         WatchResponse response = watcher.response(events, revision);
-        if (response != null && !watcher.offer(response)) {
+        if (response == null || watcher.offer(response)) {
+            return;
+        }
+        if (response.bytes() > MAX_KEPT_BYTES) {
+            watcher.minRevision = response.events().getFirst().kv().modRevision();
+            move(watcher, Watcher.Place.UNSYNCED);
+        } else {
             move(watcher, Watcher.Place.VICTIM);
             watcher.refused = response;
         }
@@ -185,8 +194,11 @@ public final class Watchers {
                     // The watcher may have been cancelled in the meantime. Nothing else can have
                     // changed its place.
                     if (watcher.place == Watcher.Place.UNSYNCED) {
+                        long before = watcher.minRevision;
                         deliver(watcher, batch);
-                        advanced = true;
+                        advanced |=
+                                watcher.minRevision > before
+                                        || watcher.place != Watcher.Place.UNSYNCED;
                     }
                 }
                 return advanced && !unsynced.isEmpty();
@@ -205,7 +217,7 @@ public final class Watchers {
                 if (watcher.offer(new WatchResponse(watcher.id(), List.of(), 0, compactRevision))) {
                     move(watcher, Watcher.Place.GONE);
                 }
-            } else if (chosen.size() < MAX_WATCHERS_PER_SYNC) {
+            } else if (chosen.size() < MAX_WATCHERS_PER_SYNC && watcher.hasRoom()) {
                 chosen.add(watcher);
             }
         }
@@ -214,15 +226,19 @@ public final class Watchers {
 
     private void deliver(Watcher watcher, WatchBatch batch) {
         List<Event> events = batch.eventsOf(watcher);
-        long served = Math.max(watcher.minRevision, batch.upTo() + 1);
+        watcher.minRevision = Math.max(watcher.minRevision, batch.upTo() + 1);
         if (!events.isEmpty()) {
             send(watcher, events, batch.upTo());
         }
-        watcher.minRevision = served;
+
         if (watcher.place == Watcher.Place.UNSYNCED) {
             // A watcher that is still behind goes to the end of the queue, so that others get their
             // turn.
-            move(watcher, served > revision() ? Watcher.Place.SYNCED : Watcher.Place.UNSYNCED);
+            move(
+                    watcher,
+                    watcher.minRevision > revision()
+                            ? Watcher.Place.SYNCED
+                            : Watcher.Place.UNSYNCED);
         }
     }
 
