@@ -16,16 +16,25 @@ public final class Nesting {
 
     /**
      * What we write wraps such documents in lists, events and managed fields, so it may be deeper.
+     * Existing data may have objects with up to 650 levels.
      */
-    private static final int OWN_DEPTH = MAX_DEPTH + 50;
+    private static final int OWN_DEPTH = MAX_DEPTH + 100;
 
     private Nesting() {}
 
-    /** A builder of JSON factories that accept such documents; Jackson's default limit is 500. */
+    /**
+     * A builder of JSON factories that can read whatever we have written. By default Jackson
+     * refuses more than 500 levels, long names, which managed fields make of values, and many names
+     * with one hash.
+     */
     public static JsonFactoryBuilder factory() {
         return JsonFactory.builder()
+                .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
                 .streamReadConstraints(
-                        StreamReadConstraints.builder().maxNestingDepth(OWN_DEPTH).build())
+                        StreamReadConstraints.builder()
+                                .maxNameLength(Integer.MAX_VALUE)
+                                .maxNestingDepth(OWN_DEPTH)
+                                .build())
                 .streamWriteConstraints(
                         StreamWriteConstraints.builder().maxNestingDepth(OWN_DEPTH).build());
     }

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -131,17 +132,16 @@ public final class Informer implements AutoCloseable {
                 switch (event) {
                     case WatchEvent.Change change -> {
                         if (beginning) {
-                            ObjectNode object = sink.read(change.object());
-                            initial.put(key(object), object);
+                            deliver(change, object -> initial.put(key(object), object));
                         } else {
-                            apply(change);
+                            deliver(change, object -> apply(change, object));
                         }
                     }
                     case WatchEvent.Bookmark bookmark -> {
                         if (beginning && bookmark.initialEventsEnd()) {
                             beginning = false;
-                            sink.replace(initial);
-                            initial = Map.of();
+                            sink.replace(new LinkedHashMap<>(initial));
+                            initial.clear();
                             synced.complete(null);
                         }
                     }
@@ -157,8 +157,18 @@ public final class Informer implements AutoCloseable {
         }
     }
 
-    private void apply(WatchEvent.Change change) {
-        ObjectNode object = sink.read(change.object());
+    /** Starting again would meet the same object, and keep all later changes from the sink. */
+    private void deliver(WatchEvent.Change change, Consumer<ObjectNode> to) {
+        try {
+            to.accept(sink.read(change.object()));
+        } catch (ApiException | StorageException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            log.error("informer skips an object", "key", change.object().key(), "err", e);
+        }
+    }
+
+    private void apply(WatchEvent.Change change, ObjectNode object) {
         if (change.type() == WatchEvent.Type.DELETED) {
             sink.remove(key(object));
         } else {

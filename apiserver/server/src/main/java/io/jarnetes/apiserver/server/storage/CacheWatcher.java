@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One watch on a {@link Cacher}: first the initial events, which are read from a snapshot, then new
- * ones as they come. A watcher whose reader lets {@link #CAPACITY} events pile up is ended, so that
- * memory is bounded; its client lists or watches again.
+ * ones as they come. A watcher whose reader lets {@link #CAPACITY} events, or too many bytes, pile
+ * up is ended, so that memory is bounded; its client lists or watches again.
  *
  * <p>Threads: the feed's thread adds events, and one reader takes them.
  */
@@ -35,6 +35,8 @@ final class CacheWatcher implements ObjectWatch {
     private final Condition arrived = lock.newCondition();
     private final ArrayDeque<WatchEvent> queue = new ArrayDeque<>();
     private final long after;
+    private final long maxBytes;
+    private long queuedBytes;
     private Iterator<WatchEvent> initial;
     private WatchEvent.@Nullable Bookmark initialEnd;
     private long nextBookmarkNanos;
@@ -47,6 +49,7 @@ final class CacheWatcher implements ObjectWatch {
      * @param initial the events with which the watch starts
      * @param initialEnd the bookmark after them; null for none
      * @param after only events after this revision are delivered
+     * @param maxBytes of the events that wait for the reader
      * @param freshness the revision up to which all events have been offered
      */
     CacheWatcher(
@@ -55,6 +58,7 @@ final class CacheWatcher implements ObjectWatch {
             Iterator<WatchEvent> initial,
             WatchEvent.@Nullable Bookmark initialEnd,
             long after,
+            long maxBytes,
             LongSupplier freshness,
             Consumer<CacheWatcher> onClose) {
         this.selection = selection;
@@ -62,6 +66,7 @@ final class CacheWatcher implements ObjectWatch {
         this.initial = initial;
         this.initialEnd = initialEnd;
         this.after = after;
+        this.maxBytes = maxBytes;
         this.lastRevision = after;
         this.freshness = freshness;
         this.onClose = onClose;
@@ -83,16 +88,17 @@ final class CacheWatcher implements ObjectWatch {
         }
     }
 
-    private void add(WatchEvent event) {
+    private void add(WatchEvent.Change event) {
         boolean full;
         lock.lock();
         try {
             if (ended) {
                 return;
             }
-            full = queue.size() >= CAPACITY;
+            queuedBytes += event.bytes();
+            full = queue.size() >= CAPACITY || (queuedBytes > maxBytes && !queue.isEmpty());
             if (full) {
-                ended = true;
+                overflow(event.object().revision());
             } else {
                 queue.add(event);
             }
@@ -105,6 +111,24 @@ final class CacheWatcher implements ObjectWatch {
         if (full) {
             onClose.accept(this);
         }
+    }
+
+    /**
+     * Ends the watch before an event. Its client usually resumes after the last one that it got. It
+     * must list again if the history has no room for those events either, or if the last one shares
+     * its revision with the lost one.
+     */
+    private void overflow(long lost) {
+        if (queuedBytes > maxBytes
+                || (queue.peekLast() instanceof WatchEvent.Change last
+                        && last.object().revision() == lost)) {
+            queue.clear();
+            fail(
+                    new StorageException(
+                            StorageException.Kind.EXPIRED,
+                            "too old resource version: the client has read its events too slowly"));
+        }
+        ended = true;
     }
 
     /** Ends the watch with an error for the reader. */
@@ -140,12 +164,16 @@ final class CacheWatcher implements ObjectWatch {
                 left = end - System.nanoTime();
             }
             while (!queue.isEmpty() && burst.size() < BURST) {
-                burst.add(queue.poll());
+                WatchEvent event = queue.remove();
+                if (event instanceof WatchEvent.Change change) {
+                    queuedBytes -= change.bytes();
+                }
+                burst.add(event);
             }
         } finally {
             lock.unlock();
         }
-        if (burst.isEmpty() && bookmarks && !ended) {
+        if (burst.isEmpty() && bookmarks) {
             addBookmark(burst, System.nanoTime() >= nextBookmarkNanos);
         }
         noteRevision(burst);
@@ -210,7 +238,8 @@ final class CacheWatcher implements ObjectWatch {
         long fresh = freshness.getAsLong();
         lock.lock();
         try {
-            if (queue.isEmpty()) {
+            // A watch that has ended is offered nothing, so it can't vouch for later revisions.
+            if (queue.isEmpty() && !ended) {
                 lastRevision = Math.max(lastRevision, fresh);
                 burst.add(new WatchEvent.Bookmark(lastRevision, false));
             }

@@ -7,7 +7,7 @@ import io.jarnetes.base.BargingLock;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import java.time.Duration;
-import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -20,9 +20,8 @@ import org.jspecify.annotations.Nullable;
  * cache was loaded. Until it is loaded, events are kept as etcd sends them.
  *
  * <p>Invariants: {@code objects} is the state after all events up to {@code max(loadedAt,
- * feed.revision())}; {@code history} holds the last events that led there. While nothing is loaded,
- * {@code early} holds every event after {@code origin}. A key is in {@code objects} or in {@code
- * broken}, never in both.
+ * feed.revision())}; {@code history} holds the last events that led there. A key is in {@code
+ * objects} or in {@code broken}, never in both.
  *
  * <p>Threads: the feed's thread changes it, under {@code lock}; any thread can read a snapshot.
  */
@@ -44,13 +43,13 @@ final class Cacher implements EtcdFeed.Sink {
     private final Log log;
     private final BargingLock lock = new BargingLock();
     private final IndexedWatchers watchers = new IndexedWatchers();
-    private final EventHistory history = new EventHistory();
-    private final ArrayDeque<EtcdKv.Event> early = new ArrayDeque<>();
+    private final EventHistory history;
+    private final EventBudget budget;
+    private final EarlyEvents early = new EarlyEvents();
     private SortedSnapshot<StoredObject> objects = SortedSnapshot.empty();
     private SortedSnapshot<View.Broken> broken = SortedSnapshot.empty();
     private State state = State.IDLE;
     private CompletableFuture<Void> loading = new CompletableFuture<>();
-    private long origin;
     private long loadedAt;
     private long applied;
 
@@ -68,8 +67,11 @@ final class Cacher implements EtcdFeed.Sink {
             EtcdFeed feed,
             String prefix,
             ObjectDecoder decoder,
+            EventBudget budget,
             Supervisor supervisor,
             Log log) {
+        this.budget = budget;
+        this.history = new EventHistory(budget);
         this.supervisor = supervisor;
         this.log = log;
         this.kv = kv;
@@ -137,14 +139,7 @@ final class Cacher implements EtcdFeed.Sink {
         try {
             List<WatchEvent> missed = history.since(since, selection);
             return register(
-                    new CacheWatcher(
-                            selection,
-                            bookmarks,
-                            missed.iterator(),
-                            null,
-                            Math.max(since, history.last()),
-                            this::freshness,
-                            this::forget));
+                    selection, bookmarks, missed.iterator(), null, Math.max(since, history.last()));
         } finally {
             lock.unlock();
         }
@@ -162,20 +157,32 @@ final class Cacher implements EtcdFeed.Sink {
         try {
             long now = present();
             return register(
-                    new CacheWatcher(
-                            selection,
-                            bookmarks,
-                            new View(objects, broken, now).additions(selection),
-                            markEnd ? new WatchEvent.Bookmark(now, true) : null,
-                            now,
-                            this::freshness,
-                            this::forget));
+                    selection,
+                    bookmarks,
+                    new View(objects, broken, now).additions(selection),
+                    markEnd ? new WatchEvent.Bookmark(now, true) : null,
+                    now);
         } finally {
             lock.unlock();
         }
     }
 
-    private CacheWatcher register(CacheWatcher watcher) {
+    private CacheWatcher register(
+            Selection selection,
+            boolean bookmarks,
+            Iterator<WatchEvent> initial,
+            WatchEvent.@Nullable Bookmark initialEnd,
+            long after) {
+        CacheWatcher watcher =
+                new CacheWatcher(
+                        selection,
+                        bookmarks,
+                        initial,
+                        initialEnd,
+                        after,
+                        budget.shareBytes(),
+                        this::freshness,
+                        this::forget);
         watchers.add(watcher);
         return watcher;
     }
@@ -275,7 +282,7 @@ final class Cacher implements EtcdFeed.Sink {
     private View read() {
         // Read at the revision where the feed began, so that watches can start there. If it has
         // been compacted, the newest state has to do.
-        long since = origin();
+        long since = lock.get(early::origin);
         if (since > 0) {
             try {
                 return View.load(kv, prefix, decoder, since);
@@ -286,10 +293,6 @@ final class Cacher implements EtcdFeed.Sink {
             }
         }
         return View.load(kv, prefix, decoder, 0);
-    }
-
-    private long origin() {
-        return lock.get(() -> origin);
     }
 
     /**
@@ -308,10 +311,8 @@ final class Cacher implements EtcdFeed.Sink {
             loadedAt = loaded.revision();
             history.restart(loaded.revision());
             state = State.READY;
-            List<EtcdKv.Event> missed = List.copyOf(early);
-            early.clear();
             // The loaded state may include some of these already; apply skips them.
-            missed.forEach(this::apply);
+            early.take().forEach(this::apply);
             return true;
         } finally {
             lock.unlock();
@@ -328,8 +329,7 @@ final class Cacher implements EtcdFeed.Sink {
         lock.lock();
         try {
             turns++;
-            origin = revision;
-            early.clear();
+            early.restart(revision);
         } finally {
             lock.unlock();
         }
@@ -341,12 +341,10 @@ final class Cacher implements EtcdFeed.Sink {
         try {
             switch (state) {
                 case IDLE -> {
-                    early.addAll(events);
-                    while (early.size() > EventHistory.EVENTS) {
-                        origin = early.remove().kv().modRevision();
-                    }
+                    early.add(events);
+                    early.trim(budget.shareBytes());
                 }
-                case LOADING -> early.addAll(events);
+                case LOADING -> early.add(events);
                 case READY -> events.forEach(this::apply);
             }
         } finally {
@@ -397,6 +395,11 @@ final class Cacher implements EtcdFeed.Sink {
     }
 
     @Override
+    public boolean mayHaveUnreadable() {
+        return lock.get(() -> state == State.LOADING || broken.size() > 0);
+    }
+
+    @Override
     public void onReset() {
         List<CacheWatcher> all;
         lock.lock();
@@ -408,7 +411,7 @@ final class Cacher implements EtcdFeed.Sink {
             objects = SortedSnapshot.empty();
             broken = SortedSnapshot.empty();
             history.clear();
-            early.clear();
+            early.take();
             all = watchers.clear();
         } finally {
             lock.unlock();

@@ -12,11 +12,17 @@ import java.util.List;
  */
 final class EventHistory {
 
-    /** The number of events that are kept. */
+    /** The most events that are kept. */
     static final int EVENTS = 4_096;
 
     private final ArrayDeque<CacheEvent> events = new ArrayDeque<>();
+    private final EventBudget budget;
     private long floor;
+    private long bytes;
+
+    EventHistory(EventBudget budget) {
+        this.budget = budget;
+    }
 
     /** Forgets all events; those after {@code revision} follow. */
     void restart(long revision) {
@@ -26,13 +32,22 @@ final class EventHistory {
 
     void clear() {
         events.clear();
+        count(-bytes);
     }
 
     void add(CacheEvent event) {
         events.add(event);
-        if (events.size() > EVENTS) {
-            floor = events.remove().revision();
+        count(event.plain().bytes());
+        while (events.size() > EVENTS || budget.isExceededBy(bytes)) {
+            CacheEvent oldest = events.remove();
+            floor = oldest.revision();
+            count(-oldest.plain().bytes());
         }
+    }
+
+    private void count(long more) {
+        bytes += more;
+        budget.add(more);
     }
 
     /** The revision of the last event; 0 if there is none. */

@@ -101,18 +101,17 @@ public final class Lister {
             long resourceVersion,
             boolean bookmarks,
             @Nullable Boolean sendInitialEvents) {
+        long wanted = resourceVersion < 0 ? kv.revision() : resourceVersion;
         if (Boolean.TRUE.equals(sendInitialEvents)) {
-            long wanted = resourceVersion < 0 ? kv.revision() : resourceVersion;
             return cacher.watchFromState(selection, bookmarks, wanted, bookmarks);
         }
         if (resourceVersion > 0) {
             return cacher.watchSince(selection, bookmarks, resourceVersion);
         }
         if (Boolean.FALSE.equals(sendInitialEvents)) {
-            long now = cacher.view(resourceVersion < 0 ? kv.revision() : 0).revision();
-            return cacher.watchSince(selection, bookmarks, now);
+            return cacher.watchSince(selection, bookmarks, cacher.view(wanted).revision());
         }
-        return cacher.watchFromState(selection, bookmarks, 0, false);
+        return cacher.watchFromState(selection, bookmarks, wanted, false);
     }
 
     private Listing newest(Selection selection, String from, Query query) {

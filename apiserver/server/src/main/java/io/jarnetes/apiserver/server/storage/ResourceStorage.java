@@ -190,7 +190,7 @@ public final class ResourceStorage {
      */
     public ObjectNode create(String key, ObjectNode object, long ttlSeconds) {
         used();
-        byte[] value = transformer.toStorage(codec.encode(stored(object)), key);
+        byte[] value = transformer.toStorage(codec.encode(stored(object, null)), key);
         EtcdKv.Outcome outcome = kv.putIf(key, value, 0, leases.lease(ttlSeconds));
         if (!outcome.succeeded()) {
             throw new StorageException(StorageException.Kind.EXISTS, key + " exists");
@@ -208,8 +208,10 @@ public final class ResourceStorage {
                 : view.show(decode(key, value, revision)).tree();
     }
 
-    private ObjectNode stored(ObjectNode object) {
-        return view == null ? object : view.store(object);
+    private ObjectNode stored(ObjectNode object, @Nullable StoredObject before) {
+        ObjectNode stored = view == null ? object : view.store(object);
+        DepthLimit.check(stored, before);
+        return stored;
     }
 
     /**
@@ -290,7 +292,7 @@ public final class ResourceStorage {
     }
 
     private Attempt write(String key, Current current, boolean fresh, UpdateStep.Write write) {
-        byte[] plain = codec.encode(stored(write.object()));
+        byte[] plain = codec.encode(stored(write.object(), current.object()));
         StoredObject object = current.object();
         if (object != null && unchanged(key, current, plain)) {
             Current present = fresh ? current : read(kv.get(key).kv());

@@ -42,6 +42,7 @@ public final class Storage implements AutoCloseable {
     private final @Nullable Compactor compactor;
     private final CacheLoader loader;
     private final Map<String, Storage> elsewhere = new HashMap<>();
+    private final EventBudget budget = EventBudget.ofHeap();
     private boolean started;
     private final List<Resource> resources = new CopyOnWriteArrayList<>();
     private final Supervisor supervisor;
@@ -102,6 +103,7 @@ public final class Storage implements AutoCloseable {
         this.encryption = settings.encryption();
         this.loader = new CacheLoader(supervisor, log);
         this.feed = new EtcdFeed(kv, this.prefix, supervisor, loader::again, log);
+        encryption.onChange(feed::retryUnreadable);
         this.leases = new EventLeases(kv, settings.leaseReuse(), System::nanoTime);
         this.compactor =
                 settings.compactionInterval().isZero()
@@ -200,7 +202,8 @@ public final class Storage implements AutoCloseable {
                         new StorageCodec(codec, defaults, hub, stored, converter, mediaType),
                         encryption.transformer(group, resource),
                         leases,
-                        (keys, decoder) -> new Cacher(kv, feed, keys, decoder, supervisor, log));
+                        (keys, decoder) ->
+                                new Cacher(kv, feed, keys, decoder, budget, supervisor, log));
         resources.add(new Resource(group, resource, made.lister()));
         return made;
     }

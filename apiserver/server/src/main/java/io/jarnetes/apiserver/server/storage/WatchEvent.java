@@ -23,6 +23,10 @@ public sealed interface WatchEvent {
         public Change(Type type, StoredObject object) {
             this(type, object, null);
         }
+
+        int bytes() {
+            return object.json().length;
+        }
     }
 
     /**

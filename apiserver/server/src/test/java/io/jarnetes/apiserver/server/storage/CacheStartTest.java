@@ -234,6 +234,11 @@ class CacheStartTest {
                 PREFIX,
                 new EtcdFeed.Sink() {
                     @Override
+                    public boolean mayHaveUnreadable() {
+                        return false;
+                    }
+
+                    @Override
                     public void onBegin(long revision) {}
 
                     @Override

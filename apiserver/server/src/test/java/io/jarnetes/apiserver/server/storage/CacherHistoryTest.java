@@ -296,7 +296,7 @@ class CacherHistoryTest {
     @Test
     void aSlowWatchIsClosedAfterItsBufferedEvents() throws Exception {
         history(new Random(3), 5);
-        ObjectWatch slow = lister.watch(Selection.all(PREFIX), kv.revision(), false, null);
+        ObjectWatch slow = lister.watch(Selection.all(PREFIX), kv.revision(), true, null);
         Selection probe = new Selection(PREFIX + "b/probe", true, null);
         ObjectWatch probed = lister.watch(probe, kv.revision(), false, null);
         for (int i = 0; i <= CacheWatcher.CAPACITY; i++) {
@@ -319,6 +319,7 @@ class CacherHistoryTest {
         }
         assertThat(told).isEqualTo(CacheWatcher.CAPACITY);
         assertThat(slow.ended()).isTrue();
+        assertThat(slow.lastBookmark()).isEmpty();
         // A client that returns with the last version that it has seen misses nothing.
         try (ObjectWatch again = lister.watch(Selection.all(PREFIX), last, false, null)) {
             List<WatchEvent> events = again.next(Duration.ofSeconds(20));

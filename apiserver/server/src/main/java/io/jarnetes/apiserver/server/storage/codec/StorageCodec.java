@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Set;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -119,7 +120,7 @@ public final class StorageCodec {
         if (isProtobuf(value)) {
             return decodeProtobuf(value);
         }
-        if (!defaulted && startsWith(value, hubHead)) {
+        if (!defaulted && startsWith(value, hubHead) && isOneLineOfJson(value)) {
             return withoutNewline(value);
         }
         try {
@@ -136,6 +137,20 @@ public final class StorageCodec {
             return hubJson(converter.convert(tree, hub));
         } catch (JacksonException e) {
             throw corrupt("it is neither JSON nor protobuf");
+        }
+    }
+
+    /**
+     * Whether a value can be passed on as it is. One that was edited by hand may begin as ours do,
+     * and would then break every list and watch that contains it.
+     */
+    private static boolean isOneLineOfJson(byte[] value) {
+        try (JsonParser parser = MAPPER.createParser(value)) {
+            parser.nextToken();
+            parser.skipChildren();
+            return parser.currentLocation().getLineNr() == 1 && parser.nextToken() == null;
+        } catch (JacksonException e) {
+            return false;
         }
     }
 

@@ -12,6 +12,8 @@ import io.jarnetes.apiserver.server.storage.encryption.EncryptionConfig;
 import io.jarnetes.apiserver.server.storage.encryption.ProviderChain;
 import io.jarnetes.apiserver.server.storage.encryption.Transformer;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.base.yaml.Yaml;
+import io.jarnetes.base.yaml.YamlException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,8 +83,10 @@ public final class StoredValues {
         try {
             return new StoredValues(
                     EncryptionConfig.anyKey(
-                            config.toString(), Files.readString(config), new SecureRandom()));
-        } catch (IllegalArgumentException e) {
+                            config.toString(),
+                            Yaml.text(Files.readAllBytes(config)),
+                            new SecureRandom()));
+        } catch (IllegalArgumentException | YamlException e) {
             throw new IOException(e.getMessage(), e);
         }
     }

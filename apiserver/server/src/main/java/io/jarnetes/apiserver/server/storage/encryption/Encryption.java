@@ -2,8 +2,9 @@ package io.jarnetes.apiserver.server.storage.encryption;
 
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.yaml.Yaml;
+import io.jarnetes.base.yaml.YamlException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -11,6 +12,8 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +27,7 @@ public final class Encryption implements AutoCloseable {
 
     private final @Nullable Path file;
     private final SecureRandom random = new SecureRandom();
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private byte[] content = new byte[0];
     private volatile EncryptionConfig config = EncryptionConfig.NONE;
     private volatile @Nullable Thread thread;
@@ -61,13 +65,14 @@ public final class Encryption implements AutoCloseable {
             return false;
         }
         try {
-            config =
-                    EncryptionConfig.parse(
-                            file.toString(), new String(now, StandardCharsets.UTF_8), random);
+            config = EncryptionConfig.parse(file.toString(), Yaml.text(now), random);
+        } catch (YamlException e) {
+            throw new IOException("error while parsing file: " + file + ": " + e.getMessage(), e);
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }
         content = now;
+        listeners.forEach(Runnable::run);
         return true;
     }
 
@@ -95,6 +100,11 @@ public final class Encryption implements AutoCloseable {
                                     : ": permission denied"),
                     e);
         }
+    }
+
+    /** Adds a task that runs whenever a new configuration has taken effect; it must not block. */
+    public void onChange(Runnable listener) {
+        listeners.add(listener);
     }
 
     /** Checks the file regularly. */

@@ -3,7 +3,10 @@ package io.jarnetes.apiserver.server.storage.etcd;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -34,6 +37,9 @@ public final class EtcdFeed implements AutoCloseable {
 
         /** Events may have been lost, so cached data is useless. {@link #onBegin} follows. */
         void onReset();
+
+        /** Whether it has set values aside that it couldn't decode, or may be about to. */
+        boolean mayHaveUnreadable();
     }
 
     private static final long PROGRESS_INTERVAL_MILLIS = 100;
@@ -58,7 +64,7 @@ public final class EtcdFeed implements AutoCloseable {
 
     /**
      * @param prefix such as {@code /registry/}
-     * @param onRenewal called after all sinks have been reset; must not block
+     * @param onRenewal called after sinks have been reset; must not block
      */
     public EtcdFeed(EtcdKv kv, String prefix, Supervisor supervisor, Runnable onRenewal, Log log) {
         this.kv = kv;
@@ -124,6 +130,19 @@ public final class EtcdFeed implements AutoCloseable {
                             return sinks.remove(keyPrefix, sink);
                         })
                 .join();
+    }
+
+    /** Restarts the sinks that couldn't decode a value, because now they may be able to. */
+    public void retryUnreadable() {
+        add(() -> {
+            for (Sink sink : sinks.values()) {
+                if (sink.mayHaveUnreadable()) {
+                    sink.onReset();
+                    sink.onBegin(revision);
+                }
+            }
+            onRenewal.run();
+        });
     }
 
     /**
@@ -237,19 +256,15 @@ public final class EtcdFeed implements AutoCloseable {
     }
 
     private void handOut(EtcdKv.Batch batch) {
-        List<EtcdKv.Event> events = batch.events();
-        int start = 0;
-        while (start < events.size()) {
-            Sink sink = sinkOf(events.get(start));
-            int end = start + 1;
-            while (end < events.size() && sinkOf(events.get(end)) == sink) {
-                end++;
-            }
+        // One call for each sink, so that no reader sees only a part of a transaction.
+        Map<Sink, List<EtcdKv.Event>> bySink = new LinkedHashMap<>();
+        for (EtcdKv.Event event : batch.events()) {
+            Sink sink = sinkOf(event);
             if (sink != null) {
-                sink.onEvents(events.subList(start, end));
+                bySink.computeIfAbsent(sink, first -> new ArrayList<>()).add(event);
             }
-            start = end;
         }
+        bySink.forEach(Sink::onEvents);
         advance(batch.revision());
     }
 

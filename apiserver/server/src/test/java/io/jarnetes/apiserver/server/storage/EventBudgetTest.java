@@ -1,0 +1,105 @@
+package io.jarnetes.apiserver.server.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.jarnetes.apiserver.server.storage.etcd.EtcdKv;
+import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+class EventBudgetTest {
+
+    private static final byte[] MEBIBYTE = new byte[1 << 20];
+    private static final Selection ALL = Selection.all("/");
+
+    private final EventBudget budget = new EventBudget(8 << 20);
+    private final CacheWatcher watcher =
+            new CacheWatcher(
+                    ALL,
+                    true,
+                    Collections.emptyIterator(),
+                    null,
+                    0,
+                    budget.shareBytes(),
+                    () -> 99,
+                    closed -> {});
+
+    private static CacheEvent event(long revision, byte[] json) {
+        return CacheEvent.put(new StoredObject("/a", revision, json), null);
+    }
+
+    private EventHistory historyOfTen() {
+        EventHistory history = new EventHistory(budget);
+        for (int revision = 1; revision <= 10; revision++) {
+            history.add(event(revision, MEBIBYTE));
+        }
+        return history;
+    }
+
+    @Test
+    void historiesShareOneBudget() {
+        EventHistory first = historyOfTen();
+        assertThat(historyOfTen().since(6, ALL)).hasSize(4);
+        EventHistory third = historyOfTen();
+
+        assertThatThrownBy(() -> first.since(5, ALL)).hasMessage("too old resource version: 5 (6)");
+        assertThatThrownBy(() -> third.since(8, ALL)).hasMessage("too old resource version: 8 (9)");
+        first.clear();
+        assertThat(historyOfTen().since(7, ALL)).hasSize(3);
+    }
+
+    @Test
+    void aCacheThatIsNotLoadedKeepsOnlyItsShare() {
+        FakeEtcdKv kv = new FakeEtcdKv();
+        EarlyEvents early = new EarlyEvents();
+        for (int i = 0; i < 10; i++) {
+            kv.put("/a", MEBIBYTE, 0);
+            early.add(
+                    List.of(
+                            new EtcdKv.Event(
+                                    false, Objects.requireNonNull(kv.get("/a").kv()), null)));
+        }
+
+        early.trim(budget.shareBytes());
+
+        assertThat(early.origin()).isEqualTo(kv.revision() - 4);
+        assertThat(early.take()).hasSize(4);
+    }
+
+    @Test
+    void onlyUnreadEventsCountAgainstAWatch() throws Exception {
+        for (int revision = 1; revision <= 10; revision++) {
+            watcher.offer(event(revision, MEBIBYTE));
+            assertThat(watcher.next(Duration.ZERO))
+                    .singleElement()
+                    .isInstanceOf(WatchEvent.Change.class);
+        }
+        for (int revision = 11; revision <= 15; revision++) {
+            watcher.offer(event(revision, MEBIBYTE));
+        }
+        assertExpired();
+    }
+
+    @Test
+    void aWatchThatOverflowsWithinARevisionCannotBeResumed() throws Exception {
+        for (int i = 0; i <= CacheWatcher.CAPACITY; i++) {
+            watcher.offer(event(7, new byte[1]));
+        }
+        assertExpired();
+    }
+
+    private void assertExpired() throws InterruptedException {
+        assertThat(watcher.next(Duration.ZERO))
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        WatchEvent.Failure.class,
+                        failure ->
+                                assertThat(failure.cause().kind())
+                                        .isEqualTo(StorageException.Kind.EXPIRED));
+        assertThat(watcher.lastBookmark()).isEmpty();
+    }
+}
