@@ -45,10 +45,9 @@ final class Restoration {
     }
 
     /**
-     * The operations of one transaction, in the order in which watches should see them. Owners are
-     * deleted before their dependents, since an existing ReplicaSet would replace deleted Pods.
-     * They are restored after their dependents, since a ReplicaSet without Pods would create new
-     * ones.
+     * The operations, in the order in which watches should see them. Owners are deleted before
+     * their dependents, since an existing ReplicaSet would replace deleted Pods. They are restored
+     * after their dependents, since a ReplicaSet without Pods would create new ones.
      *
      * @param then the keys to restore
      * @param now all present keys

@@ -26,12 +26,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves states of {@code /registry} in memory and restores them, directly by a transaction of etcd,
- * bypassing finalizers, graceful deletion and admission. API servers follow etcd as always, so
- * watches see the changes.
+ * Saves states of {@code /registry} in memory and restores them, directly in etcd, bypassing
+ * finalizers, graceful deletion and admission. API servers follow etcd as always, so watches see
+ * the changes.
  *
  * <p>Controllers, scheduler and nodes may still react to changes that a reset has undone. So the
  * reset continues until nobody has written for a moment, and undoes such reactions as well. Their
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class Snapshots implements AutoCloseable {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final int WRITES_IN_FLIGHT = 64;
     private static final String ACCOUNTS = Restoration.PREFIX + "serviceaccounts/kube-system/";
 
     /**
@@ -148,11 +150,30 @@ public final class Snapshots implements AutoCloseable {
                                 .filter(kv -> kv.createRevision() > then.revision())
                                 .toList(),
                         then.ids());
-                Op.Txn txn = new Op.Txn(List.of(), operations, List.of());
-                revision = EtcdClient.await(client.kv().txn(txn)).header().revision();
+                revision = write(operations);
             }
             quiet = quietAfter(revision, asked);
         }
+    }
+
+    /**
+     * Gives each operation a revision of its own: a watch that resumed from a shared one would lose
+     * the other events. Returns the last revision.
+     */
+    private long write(List<Op> operations) {
+        long revision = 0;
+        for (List<Op> window :
+                operations.stream().gather(Gatherers.windowFixed(WRITES_IN_FLIGHT)).toList()) {
+            var sent =
+                    window.stream()
+                            .map(op ->
+                                    client.kv().txn(new Op.Txn(List.of(), List.of(op), List.of())))
+                            .toList();
+            for (var answer : sent) {
+                revision = Math.max(revision, EtcdClient.await(answer).header().revision());
+            }
+        }
+        return revision;
     }
 
     /** Waits until nobody has written for a moment, and returns the state. */

@@ -43,6 +43,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -242,12 +243,14 @@ class ClusterTest {
         BlockingQueue<String> seen = new LinkedBlockingQueue<>();
         client.resource(settings("kept", "1")).create();
         cluster.save("one");
+        List<String> versions = new CopyOnWriteArrayList<>();
         Watcher<ConfigMap> watcher =
                 new Watcher<>() {
                     @Override
                     public void eventReceived(Action action, ConfigMap item) {
                         String name = item.getMetadata().getName();
                         if (!name.startsWith("kube-")) {
+                            versions.add(item.getMetadata().getResourceVersion());
                             seen.add(action + " " + name + item.getData());
                         }
                     }
@@ -270,6 +273,7 @@ class ClusterTest {
             assertThat(four)
                     .startsWith("MODIFIED kept{key=2}", "ADDED new{key=1}")
                     .containsOnlyOnce("MODIFIED kept{key=1}", "DELETED new{key=1}");
+            assertThat(versions).doesNotHaveDuplicates();
         }
     }
 
