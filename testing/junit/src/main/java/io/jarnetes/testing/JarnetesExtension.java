@@ -84,7 +84,8 @@ final class JarnetesExtension implements ParameterResolver, AfterTestExecutionCa
         while (owner.getTestMethod().isPresent()) {
             owner = owner.getParent().orElseThrow();
         }
-        return new Place(owner.getStore(NAMESPACE), "own cluster");
+        // A store also finds what enclosing classes have stored, so the key names the class.
+        return new Place(owner.getStore(NAMESPACE), annotatedClass(context));
     }
 
     private static ClusterSettings settings(JarnetesTest annotation) {
@@ -95,14 +96,18 @@ final class JarnetesExtension implements ParameterResolver, AfterTestExecutionCa
                 List.of(annotation.flags()));
     }
 
-    /** The annotation of the class, or of the class that encloses it. */
     private static JarnetesTest annotation(ExtensionContext context) {
+        return AnnotationSupport.findAnnotation(annotatedClass(context), JarnetesTest.class)
+                .orElseThrow();
+    }
+
+    /** The test's class, or the nearest one around it that has the annotation. */
+    private static Class<?> annotatedClass(ExtensionContext context) {
         for (Class<?> type = context.getRequiredTestClass();
                 type != null;
                 type = type.getEnclosingClass()) {
-            var found = AnnotationSupport.findAnnotation(type, JarnetesTest.class);
-            if (found.isPresent()) {
-                return found.get();
+            if (AnnotationSupport.isAnnotated(type, JarnetesTest.class)) {
+                return type;
             }
         }
         throw new IllegalStateException(

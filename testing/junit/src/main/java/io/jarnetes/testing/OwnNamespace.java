@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -20,14 +21,16 @@ record OwnNamespace(JarnetesCluster cluster, String name)
     private static final int RANDOM = 8;
     private static final int GETS = 10;
 
-    /** The namespace in the store, or a new one. */
+    /** The store's namespace in this cluster, or a new one. */
     static String of(JarnetesCluster cluster, Store store, ExtensionContext context) {
         String title =
                 context.getTestMethod()
                         .map(method -> method.getName())
                         .orElseGet(() -> context.getRequiredTestClass().getSimpleName());
         return store.getOrComputeIfAbsent(
-                        OwnNamespace.class, key -> create(cluster, title), OwnNamespace.class)
+                        List.of(OwnNamespace.class, cluster),
+                        key -> create(cluster, title),
+                        OwnNamespace.class)
                 .name();
     }
 

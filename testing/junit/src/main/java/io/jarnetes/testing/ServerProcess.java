@@ -36,6 +36,10 @@ final class ServerProcess implements AutoCloseable {
     private final OutputStream commands;
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
     private final Deque<String> last = new ArrayDeque<>();
+
+    /** Commands whose answers haven't been read, because their callers gave up. */
+    private final Deque<String> unanswered = new ArrayDeque<>();
+
     private boolean ready;
     private boolean kept;
 
@@ -157,7 +161,12 @@ final class ServerProcess implements AutoCloseable {
             throw new JarnetesException(
                     "the control plane has ended; its last output:%n%s".formatted(lastLines()), e);
         }
-        String answer = await("ok " + command, "error " + command, limit);
+        unanswered.add(command);
+        String answer = "";
+        while (!unanswered.isEmpty()) {
+            answer = await("ok " + unanswered.element(), "error " + unanswered.element(), limit);
+            unanswered.remove();
+        }
         if (answer.startsWith("error ")) {
             throw new JarnetesException(answer.substring("error ".length()));
         }

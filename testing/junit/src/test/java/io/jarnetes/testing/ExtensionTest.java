@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +62,14 @@ class ExtensionTest {
         assertThat(seen("server")).hasSize(1);
         assertThat(seen("namespace")).hasSize(3);
         assertThat(seen("kubeconfig")).allSatisfy(file -> assertThat(Path.of(file)).doesNotExist());
+    }
+
+    @Test
+    void aNestedClassGetsTheClusterOfItsOwnAnnotation() {
+        run(OuterCase.class)
+                .execute()
+                .testEvents()
+                .assertStatistics(events -> events.succeeded(2).failed(0));
     }
 
     /** This test itself stops the cluster that is kept after a failure. */
@@ -156,6 +166,32 @@ class ExtensionTest {
         @Test
         void other(Path kubeconfig) {
             one(kubeconfig);
+        }
+    }
+
+    @JarnetesTest(exclusive = true, nodes = 0)
+    static class OuterCase {
+        @BeforeAll
+        static void start(@TestNamespace String namespace) {
+            saw("outer", namespace);
+        }
+
+        @Nested
+        class WithoutSettings {
+            @Test
+            void shares(@TestNamespace String namespace) {
+                assertThat(seen("outer")).contains(namespace);
+            }
+        }
+
+        @Nested
+        @JarnetesTest(exclusive = true, nodes = 1)
+        class WithSettings {
+            @Test
+            void hasItsOwn(KubernetesClient client, @TestNamespace String namespace) {
+                assertThat(client.nodes().list().getItems()).hasSize(1);
+                assertThat(client.namespaces().withName(namespace).get()).isNotNull();
+            }
         }
     }
 }

@@ -76,4 +76,19 @@ class ServerProcessTest {
                 .isInstanceOf(JarnetesException.class)
                 .hasMessageContaining("/no/java");
     }
+
+    @Test
+    void theAnswerToAnInterruptedCommandIsNotTakenForTheNext() {
+        try (ServerProcess server =
+                shell(
+                        "echo ready in 0 s; read -r a; read -r b; echo ok $a; echo error $b: no; cat")) {
+            Thread.currentThread().interrupt();
+            assertThatThrownBy(() -> server.command("reset start", LIMIT))
+                    .hasMessageStartingWith("interrupted");
+            assertThat(Thread.interrupted()).isTrue();
+
+            assertThatThrownBy(() -> server.command("reset start", LIMIT))
+                    .hasMessage("reset start: no");
+        }
+    }
 }
