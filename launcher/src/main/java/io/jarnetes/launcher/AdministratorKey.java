@@ -1,8 +1,8 @@
 package io.jarnetes.launcher;
 
-import io.jarnetes.pki.PkiDirectory;
+import io.jarnetes.pki.Algorithm;
 import io.jarnetes.pki.Profiles;
-import java.util.List;
+import java.security.KeyPair;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +14,7 @@ final class AdministratorKey implements AutoCloseable {
 
     private final Credentials credentials;
     private @Nullable CompletableFuture<Void> replaced;
+    private boolean closed;
 
     AdministratorKey(Credentials credentials) {
         this.credentials = credentials;
@@ -39,19 +40,21 @@ final class AdministratorKey implements AutoCloseable {
     }
 
     private void renew() {
-        PkiDirectory pki = credentials.pki();
-        if (!pki.suitsEveryClient(Profiles.admin())) {
-            pki.renew(credentials.pkiOptions(), List.of(Profiles.admin()), false);
+        if (!credentials.pki().suitsEveryClient(Profiles.admin())) {
+            write(Algorithm.RSA_2048.generate());
+        }
+    }
+
+    private synchronized void write(KeyPair keys) {
+        if (!closed) {
+            credentials.pki().replaceKeys(Profiles.admin(), credentials.pkiOptions(), keys);
             credentials.writeRemoteKubeconfig();
         }
     }
 
-    /** Waits for a running replacement, and prevents later ones from writing to the directory. */
+    /** Prevents further writes. It doesn't wait for a key, which the next start will then make. */
     @Override
     public synchronized void close() {
-        if (replaced == null) {
-            replaced = CompletableFuture.completedFuture(null);
-        }
-        replaced.join();
+        closed = true;
     }
 }

@@ -1,20 +1,13 @@
 package io.jarnetes.launcher;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.JavaCommand;
-import io.jarnetes.pki.PkiDirectory;
-import io.jarnetes.pki.Profiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Runs the jar as a separate process. */
 public final class Jar implements AutoCloseable {
@@ -82,14 +75,12 @@ public final class Jar implements AutoCloseable {
     }
 
     /** Sends SIGTERM. */
-    void terminate() throws IOException {
-        awaitAdministratorKey();
+    void terminate() {
         process.destroy();
     }
 
     /** Sends another signal, such as HUP. */
     void signal(String name) throws IOException {
-        awaitAdministratorKey();
         Process kill =
                 new ProcessBuilder("kill", "-" + name, String.valueOf(process.pid())).start();
         try {
@@ -97,32 +88,6 @@ public final class Jar implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    /**
-     * A control plane makes an RSA key once it is ready, and a stop waits for that. The search for
-     * primes takes a random time, which must not count against a test's limit for the stop.
-     */
-    private void awaitAdministratorKey() throws IOException {
-        if (output().contains("ready in ")) {
-            awaitOutput("Start over:");
-        }
-        Matcher ready = Pattern.compile("(?m)^  \\. (\\S+)/jarnetes\\.env$").matcher(output());
-        if (!ready.find()) {
-            return;
-        }
-        PkiDirectory pki =
-                new PkiDirectory(
-                        output.resolveSibling(ready.group(1)).resolve("pki"),
-                        Clock.systemUTC(),
-                        new SecureRandom());
-        // The directory may be on a disk that only the process can see.
-        Eventually.until(
-                "the administrator's RSA key",
-                () ->
-                        !runs()
-                                || Files.notExists(pki.certificate("admin"))
-                                || pki.suitsEveryClient(Profiles.admin()));
     }
 
     /** Sends SIGKILL. */

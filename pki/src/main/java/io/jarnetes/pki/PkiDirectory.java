@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A directory with the keys and certificates of one cluster. */
 public final class PkiDirectory {
@@ -275,7 +276,13 @@ public final class PkiDirectory {
             if (exists(profile.name())) {
                 CertificateAuthority authority =
                         authorities.computeIfAbsent(profile.authority(), this::signingAuthority);
-                renew(authority, profile, options, newKeys);
+                boolean replace =
+                        newKeys || (isAdministrator(profile) && !suitsEveryClient(profile));
+                renew(
+                        authority,
+                        profile,
+                        options,
+                        replace ? algorithm(profile, options).generate() : null);
                 renewed.add(profile.name());
             }
         }
@@ -287,6 +294,11 @@ public final class PkiDirectory {
                             + "`");
         }
         return List.copyOf(renewed);
+    }
+
+    /** Signs an existing certificate anew, for other keys. */
+    public void replaceKeys(Profile profile, PkiOptions options, KeyPair keys) {
+        renew(signingAuthority(profile.authority()), profile, options, keys);
     }
 
     /** Whether a certificate exists, but isn't valid for all of these names and addresses. */
@@ -323,15 +335,15 @@ public final class PkiDirectory {
     }
 
     private void renew(
-            CertificateAuthority authority, Profile profile, PkiOptions options, boolean newKeys) {
+            CertificateAuthority authority,
+            Profile profile,
+            PkiOptions options,
+            @Nullable KeyPair newKeys) {
         X509Certificate old = PemFiles.certificate(certificate(profile.name()));
         // Keeps the names that were requested when the certificate was first made.
         Profile whole = profile.withHosts(Names.hosts(old));
-        Algorithm algorithm = algorithm(profile, options);
         KeyPair keys =
-                newKeys || isAdministrator(profile) && !suitsEveryClient(profile)
-                        ? algorithm.generate()
-                        : PemFiles.keys(key(profile.name()), old.getPublicKey());
+                newKeys != null ? newKeys : PemFiles.keys(key(profile.name()), old.getPublicKey());
         X509Certificate fresh = authority.issue(whole, keys.getPublic(), options.validity());
         PemFiles.writePair(key(profile.name()), keys, certificate(profile.name()), fresh);
         if (Files.exists(kubeconfig(profile.name()))) {
