@@ -8,8 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -118,19 +116,21 @@ public final class Tools {
         return result.output();
     }
 
-    /** Repeats a command until its output is as wanted; returns the last output in any case. */
+    /** Repeats a command until its output is as wanted; returns that output. */
     public String until(String command, Predicate<String> wanted) {
-        long end = System.nanoTime() + CONDITION_LIMIT.toNanos();
-        List<String> seen = new ArrayList<>();
-        while (System.nanoTime() < end) {
-            Result result = run(command);
-            if (wanted.test(result.output())) {
-                return result.output();
+        long start = System.nanoTime();
+        while (true) {
+            String output = run(command).output();
+            long waited = System.nanoTime() - start;
+            if (wanted.test(output)) {
+                return output;
             }
-            seen.add(result.output());
-            LockSupport.parkNanos(LOOK_NANOS);
+            if (waited > CONDITION_LIMIT.toNanos()) {
+                throw new AssertionError(
+                        command + " never printed the expected text; its last output:\n" + output);
+            }
+            // Each call takes processor time from the servers, so a long wait looks less often.
+            LockSupport.parkNanos(Math.clamp(waited / 4, LOOK_NANOS, 10 * LOOK_NANOS));
         }
-        throw new AssertionError(
-                command + " never printed the expected text; its last output:\n" + seen.getLast());
     }
 }
