@@ -74,7 +74,10 @@ public final class Launcher {
         named.put(CommandName.VARIABLE, command.text());
         String speaker = command.text();
         try {
-            words.forEach(TextEncoding::readable);
+            // For etcdctl, words are bytes, which it gets from the system itself.
+            if (!line.program().equals("etcdctl")) {
+                words.forEach(TextEncoding::readable);
+            }
             Program program = line.find();
             speaker = line.program();
             return program.run(new Invocation(line.args(), named, System.out, System.err, stop));

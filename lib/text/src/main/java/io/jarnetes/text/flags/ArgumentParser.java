@@ -83,7 +83,8 @@ public final class ArgumentParser {
 
     /**
      * The index of the first word that is neither a flag nor a flag's value; -1 for none. It finds
-     * a subcommand before the flags of that command are known, so unknown flags are skipped.
+     * a subcommand before the flags of that command are known, so like cobra it assumes that an
+     * unknown flag has a value.
      */
     public int firstPositional(List<String> words) {
         for (int i = 0; i < words.size(); i++) {
@@ -178,7 +179,7 @@ public final class ArgumentParser {
             return false;
         }
         Option flag = isLong(word) ? options.get(withoutDashes(word)) : lettered(word.charAt(1));
-        return flag != null && !flag.isSwitch();
+        return flag == null ? !word.contains("=") : !flag.isSwitch();
     }
 
     private Option named(String name, String word) throws FlagException {

@@ -64,7 +64,13 @@ class ArgumentParserTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"-n x get, 2", "--name=x -f --other get, 3", "-- -f, 1", "--name get, -1"})
+    @CsvSource({
+        "-n x get, 2",
+        "--name=x -f --other y get, 4",
+        "--other=y get, 1",
+        "-- -f, 1",
+        "--name get, -1"
+    })
     void aSubcommandIsFoundWithoutSettingFlags(String line, int index) {
         assertThat(parser(FlagSyntax.PFLAG).firstPositional(List.of(line.split(" "))))
                 .isEqualTo(index);

@@ -21,6 +21,9 @@ public final class EtcdctlProgram implements Program {
     /** The exit status that shells report for a program that was ended by SIGINT. */
     private static final int INTERRUPTED = 130;
 
+    /** The same for SIGPIPE. */
+    private static final int BROKEN_PIPE = 141;
+
     private final InputStream in;
     private final ToIntFunction<Tool> v2;
 
@@ -51,11 +54,13 @@ public final class EtcdctlProgram implements Program {
     @Override
     public int run(Invocation invocation) {
         List<String> args = RawArguments.of(invocation.args());
-        OutputGate outGate = new OutputGate(new BufferedOutputStream(invocation.out(), OUT_BYTES));
+        CompletableFuture<Integer> status = new CompletableFuture<>();
+        CheckedOutput checked =
+                new CheckedOutput(invocation.out(), () -> status.complete(BROKEN_PIPE));
+        OutputGate outGate = new OutputGate(new BufferedOutputStream(checked, OUT_BYTES));
         OutputGate errGate = new OutputGate(invocation.err());
         PrintStream out = new PrintStream(outGate, false, ISO_8859_1);
         PrintStream err = new PrintStream(errGate, true, ISO_8859_1);
-        CompletableFuture<Integer> status = new CompletableFuture<>();
         Tool.Stop stop = new Tool.Stop(invocation, status);
         Tool tool =
                 new Tool(

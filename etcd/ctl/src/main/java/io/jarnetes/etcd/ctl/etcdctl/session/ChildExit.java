@@ -14,7 +14,8 @@ import java.util.Map;
  * @param problem Go's text for a failure; empty for none
  */
 public record ChildExit(int status, String problem) {
-    private static final int SIGNALLED = 128;
+    /** Set by our launchers if they replace LC_ALL: "=" and its value, or empty if it had none. */
+    private static final String CALLERS_LOCALE = "JARNETES_CALLERS_LC_ALL";
 
     /**
      * Runs a program until it ends. It writes to this program's output.
@@ -24,9 +25,18 @@ public record ChildExit(int status, String problem) {
     public static ChildExit run(Tool tool, List<String> words, Map<String, String> env) {
         tool.out().flush();
         boolean standard = tool.in() == System.in;
+        if (standard && LinuxProcess.isAvailable()) {
+            return LinuxProcess.run(
+                    words,
+                    all -> {
+                        restore(all);
+                        all.putAll(env);
+                    });
+        }
         ProcessBuilder builder =
                 new ProcessBuilder(words.stream().map(Bytes::text).toList())
                         .redirectInput(Redirect.from(new java.io.File("/dev/null")));
+        restore(builder.environment());
         env.forEach((name, value) -> builder.environment().put(name, Bytes.text(value)));
         if (standard) {
             builder.redirectOutput(Redirect.INHERIT).redirectError(Redirect.INHERIT);
@@ -39,23 +49,31 @@ public record ChildExit(int status, String problem) {
                 process.getInputStream().transferTo(tool.out());
                 tool.out().flush();
             }
-            int status = process.waitFor();
-            return new ChildExit(
-                    status,
-                    status == 0
-                            ? ""
-                            : status > SIGNALLED
-                                    ? "signal: " + (status - SIGNALLED)
-                                    : "exit status " + status);
+            return exited(process.waitFor());
         } catch (IOException e) {
-            return new ChildExit(
-                    1,
-                    "exec: "
-                            + GoQuote.ofBytes(words.getFirst())
-                            + ": executable file not found in $PATH");
+            return notFound(words.getFirst());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new ChildExit(1, "signal: interrupt");
         }
+    }
+
+    /** Undoes what our launchers have changed in the caller's environment. */
+    private static void restore(Map<String, String> environment) {
+        environment.remove("JARNETES_COMMAND");
+        String locale = environment.remove(CALLERS_LOCALE);
+        if (locale != null) {
+            environment.compute(
+                    "LC_ALL", (name, ours) -> locale.isEmpty() ? null : locale.substring(1));
+        }
+    }
+
+    static ChildExit exited(int status) {
+        return new ChildExit(status, status == 0 ? "" : "exit status " + status);
+    }
+
+    static ChildExit notFound(String program) {
+        return new ChildExit(
+                1, "exec: " + GoQuote.ofBytes(program) + ": executable file not found in $PATH");
     }
 }
