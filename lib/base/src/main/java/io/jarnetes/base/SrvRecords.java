@@ -2,8 +2,10 @@ package io.jarnetes.base;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Properties;
+import java.util.function.Supplier;
 import javax.naming.Context;
 import javax.naming.NameNotFoundException;
 import javax.naming.NamingEnumeration;
@@ -23,6 +25,7 @@ public final class SrvRecords {
     public static final String SYSTEM = "dns:";
 
     private final String provider;
+    private final Supplier<SearchList> search;
 
     /** A server. Those with the lowest priority are used first, in proportion to their weights. */
     public record Server(String scheme, String host, int port, int priority, int weight) {
@@ -35,7 +38,12 @@ public final class SrvRecords {
      * @param provider {@link #SYSTEM}, or {@code dns://ADDRESS:PORT}
      */
     public SrvRecords(String provider) {
+        this(provider, provider.equals(SYSTEM) ? SearchList::ofSystem : () -> SearchList.NONE);
+    }
+
+    SrvRecords(String provider, Supplier<SearchList> search) {
         this.provider = provider;
+        this.search = search;
     }
 
     /** The service's name in a domain's records, without the underscore. */
@@ -68,20 +76,30 @@ public final class SrvRecords {
     }
 
     /**
-     * The servers with one scheme.
+     * The servers with one scheme, by priority.
      *
      * @throws IOException if there are no such records
      */
     public List<Server> servers(String service, String suffix, String domain, String scheme)
             throws IOException {
         String name = "_" + service(service, suffix, scheme) + "._tcp." + domain;
-        try {
-            return records(name, scheme);
-        } catch (NameNotFoundException e) {
-            throw new IOException("lookup " + name + ": no such host", e);
-        } catch (NamingException e) {
-            throw new IOException("lookup " + name + ": " + e.getMessage(), e);
+        String reason = "no such host";
+        for (String candidate : search.get().candidates(name)) {
+            try {
+                List<Server> found = records(candidate, scheme);
+                if (!found.isEmpty()) {
+                    return found.stream()
+                            .sorted(Comparator.comparingInt(Server::priority))
+                            .toList();
+                }
+            } catch (NamingException e) {
+                reason =
+                        e instanceof NameNotFoundException
+                                ? reason
+                                : String.valueOf(e.getMessage());
+            }
         }
+        throw new IOException("lookup " + name + ": " + reason);
     }
 
     /** Only JNDI gives access to other records than addresses in the JDK. */

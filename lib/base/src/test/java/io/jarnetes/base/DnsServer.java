@@ -42,7 +42,11 @@ public final class DnsServer implements AutoCloseable {
     }
 
     public SrvRecords records() {
-        return new SrvRecords("dns://127.0.0.1:" + socket.getLocalPort());
+        return new SrvRecords(provider());
+    }
+
+    String provider() {
+        return "dns://127.0.0.1:" + socket.getLocalPort();
     }
 
     private void answer(DatagramPacket packet) throws IOException {

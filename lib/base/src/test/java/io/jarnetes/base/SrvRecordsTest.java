@@ -28,4 +28,31 @@ class SrvRecordsTest {
                                     + " host");
         }
     }
+
+    @Test
+    void aShortDomainIsCompleted() throws IOException {
+        // In a query, each label follows its length.
+        try (DnsServer dns =
+                new DnsServer("_s\4_tcp\4etcd\1b\4test", List.of(new Target("a.test", 1)))) {
+            SrvRecords records =
+                    new SrvRecords(
+                            dns.provider(),
+                            () -> SearchList.parse(List.of("search a.test b.test")));
+            assertThat(records.servers("s", "", "etcd", "http")).hasSize(1);
+        }
+    }
+
+    @Test
+    void theNumberOfDotsDecidesTheOrder() {
+        SearchList list =
+                SearchList.parse(
+                        List.of(
+                                "domain old",
+                                "# search no",
+                                "search a b",
+                                "options edns0 ndots:2"));
+        assertThat(list.candidates("x.y")).containsExactly("x.y.a", "x.y.b", "x.y");
+        assertThat(list.candidates("x.y.z")).containsExactly("x.y.z", "x.y.z.a", "x.y.z.b");
+        assertThat(list.candidates("x.")).containsExactly("x.");
+    }
 }

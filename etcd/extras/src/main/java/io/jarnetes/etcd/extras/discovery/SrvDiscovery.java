@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * {@code --discovery-srv}: finds the first members of a cluster through SRV records in DNS. Members
@@ -46,7 +47,15 @@ public final class SrvDiscovery {
         for (String scheme : List.of("https", "http")) {
             try {
                 for (Server server : dns.servers(SERVICE, suffix, domain, scheme)) {
-                    String member = isOwn(server, own) ? name : "" + members.size();
+                    List<String> schemes = ownSchemes(server, own);
+                    if (!schemes.isEmpty() && !schemes.contains(scheme)) {
+                        failures.add(
+                                "bootstrap at "
+                                        + server.url()
+                                        + " from DNS has scheme mismatch with expected peer");
+                        continue;
+                    }
+                    String member = schemes.isEmpty() ? freeNumber(members.keySet(), name) : name;
                     members.computeIfAbsent(member, m -> new ArrayList<>()).add(server.url());
                     log.info(
                             "got bootstrap from DNS for etcd-server",
@@ -74,12 +83,23 @@ public final class SrvDiscovery {
         return members;
     }
 
-    private static boolean isOwn(Server target, List<URI> own) {
+    /** A name for another member. This member's own name may be a number too. */
+    private static String freeNumber(Set<String> taken, String own) {
+        int number = taken.size();
+        while (taken.contains("" + number) || own.equals("" + number)) {
+            number++;
+        }
+        return "" + number;
+    }
+
+    /** The schemes with which this member advertises a record's address. */
+    private static List<String> ownSchemes(Server target, List<URI> own) {
         return own.stream()
-                .anyMatch(url ->
-                        target.scheme().equals(url.getScheme())
-                                && Urls.port(url) == target.port()
-                                && isSameHost(Urls.host(url), target.host()));
+                .filter(url ->
+                        Urls.port(url) == target.port()
+                                && isSameHost(Urls.host(url), target.host()))
+                .map(URI::getScheme)
+                .toList();
     }
 
     private static boolean isSameHost(String one, String other) {

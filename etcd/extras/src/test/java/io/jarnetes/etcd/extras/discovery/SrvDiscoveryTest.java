@@ -59,4 +59,10 @@ class SrvDiscoveryTest {
                 .hasMessageStartingWith("error setting up initial cluster: error querying DNS SRV")
                 .hasMessageContaining("_etcd-server-ssl");
     }
+
+    @Test
+    void aMemberMayBeNamedByANumber() {
+        List<URI> own = List.of(URI.create("http://127.0.0.2:2390"));
+        assertThat(discovery().members("example.com", "test", "0", own)).hasSize(2);
+    }
 }
