@@ -40,7 +40,7 @@ final class LogValue {
             case Number number -> line.append(number);
             case Boolean flag -> line.append(flag);
             case Duration duration -> JsonQuote.appendMinimal(line, GoDuration.format(duration));
-            case Throwable failure -> JsonQuote.appendMinimal(line, message(failure));
+            case Throwable failure -> JsonQuote.appendMinimal(line, Failures.text(failure));
             case Collection<?> items -> {
                 line.append('[');
                 String comma = "";
@@ -65,15 +65,6 @@ final class LogValue {
             }
             default -> JsonQuote.appendMinimal(line, value.toString());
         }
-    }
-
-    /**
-     * The message of a failure, or its class if it has none, followed by a colon and the message of
-     * its cause.
-     */
-    static String message(Throwable failure) {
-        String text = failure.getMessage();
-        return text == null || text.isEmpty() ? failure.getClass().getSimpleName() : text;
     }
 
     /** Writes the whole line at once. A program doesn't stop because its log can't be written. */

@@ -241,7 +241,7 @@ public final class Tls {
                                     // whether a certificate has expired.
                                     .sessionTimeout(1);
                     if (trust != null) {
-                        builder.trustManager(trust);
+                        builder.trustManager(GoAlerts.around(trust, provider));
                     }
                     protocol.on(builder);
                     return build(builder, protocols);
@@ -281,7 +281,7 @@ public final class Tls {
                 provider -> {
                     SslContextBuilder builder =
                             SslContextBuilder.forClient()
-                                    .trustManager(trust)
+                                    .trustManager(GoAlerts.around(trust, provider))
                                     .endpointIdentificationAlgorithm(null)
                                     .sslProvider(provider);
                     if (provider == SslProvider.OPENSSL) {

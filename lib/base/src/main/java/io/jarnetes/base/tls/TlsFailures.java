@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.security.cert.CertificateException;
 import java.util.Locale;
-import javax.net.ssl.SSLException;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Describes a failure between two sides of TLS in Go's words. */
 public final class TlsFailures {
@@ -13,7 +16,19 @@ public final class TlsFailures {
     /** The error for a server that answers without TLS. */
     public static final String NO_TLS = "tls: first record does not look like a TLS handshake";
 
-    private static final String ALERT = "Received fatal alert: ";
+    /** {@code Received fatal alert: unknown_ca}, {@code ...:TLSV1_ALERT_UNKNOWN_CA}. */
+    private static final Pattern ALERT =
+            Pattern.compile("(?:Received fatal alert: |:(?:SSLV3|TLSV1)_ALERT_)([A-Za-z_]+)");
+
+    /** Alerts for which Go's text differs from the name in the standard. */
+    private static final Map<String, String> ALERTS =
+            Map.of(
+                    "unknown_ca", "unknown certificate authority",
+                    "certificate_unknown", "unknown certificate",
+                    "certificate_expired", "expired certificate",
+                    "certificate_revoked", "revoked certificate",
+                    "protocol_version", "protocol version not supported",
+                    "decrypt_error", "error decrypting message");
 
     private TlsFailures() {}
 
@@ -36,13 +51,23 @@ public final class TlsFailures {
         if (message.contains("Unsupported or unrecognized SSL message")) {
             return NO_TLS;
         }
-        if (failure instanceof SSLException && message.contains(ALERT)) {
-            String alert = message.substring(message.indexOf(ALERT) + ALERT.length());
-            return "remote error: tls: " + alert.toLowerCase(Locale.ROOT).replace('_', ' ');
+        String alert = alert(message);
+        if (alert != null) {
+            return alert;
         }
         if (message.contains("terminated the handshake") || message.contains("Connection reset")) {
             return "EOF";
         }
         return message;
+    }
+
+    /** The other side's alert in a message of either engine; null if it reports none. */
+    public static @Nullable String alert(String message) {
+        Matcher alert = ALERT.matcher(message);
+        if (!alert.find()) {
+            return null;
+        }
+        String name = alert.group(1).toLowerCase(Locale.ROOT);
+        return "remote error: tls: " + ALERTS.getOrDefault(name, name.replace('_', ' '));
     }
 }

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /** TLS contexts from a member's files, which are created again when the files change. */
 public final class TlsContexts {
     private final EtcdConfig.Tls config;
+    private final boolean selfSigned;
+    private @Nullable SslContext anonymous;
 
     /**
      * @param directory where to create a self-signed certificate ({@code --auto-tls}, {@code
@@ -28,10 +30,8 @@ public final class TlsContexts {
      */
     public TlsContexts(
             EtcdConfig.Tls config, Path directory, List<String> hosts, Duration validity) {
-        this.config =
-                config.auto() && config.cert() == null
-                        ? made(config, directory, hosts, validity)
-                        : config;
+        this.selfSigned = config.auto() && config.cert() == null;
+        this.config = selfSigned ? made(config, directory, hosts, validity) : config;
     }
 
     private static EtcdConfig.Tls made(
@@ -61,15 +61,19 @@ public final class TlsContexts {
 
     /**
      * The check of clients' certificates. Like in upstream, both an authority alone and
-     * --client-cert-auth make the server ask for them.
+     * --client-cert-auth make the server ask for them. With a self-signed certificate and no
+     * authority it doesn't ask, because it couldn't verify the name in the answer.
      */
     private @Nullable X509ExtendedTrustManager clients() {
-        Path ca = config.trustedCa();
-        if (ca == null) {
-            return config.clientCertAuth() ? new AnyCertificate() : null;
+        if (config.trustedCa() == null && (selfSigned || !config.clientCertAuth())) {
+            return null;
         }
-        return CertificatePolicy.ofClients(
-                Tls.trust(Pem.certificates(ca), false), config.admission());
+        return CertificatePolicy.ofClients(Tls.trust(authorities(), false), config.admission());
+    }
+
+    private List<X509Certificate> authorities() {
+        Path ca = config.trustedCa();
+        return ca == null ? Tls.systemAuthorities() : Pem.certificates(ca);
     }
 
     /** The context for connections to peers; called for each connection. */
@@ -78,7 +82,7 @@ public final class TlsContexts {
         Path certificate = dialling == null ? config.cert() : dialling.cert();
         Path key = dialling == null ? config.key() : dialling.key();
         if (certificate == null || key == null) {
-            return () -> null;
+            return this::anonymous;
         }
         Followed<SslContext> contexts =
                 new Followed<>(
@@ -91,12 +95,18 @@ public final class TlsContexts {
         return contexts::get;
     }
 
+    /** For a member without a certificate whose peers have one, as on a cluster's way to TLS. */
+    private synchronized SslContext anonymous() {
+        if (anonymous == null) {
+            anonymous = Tls.client(null, servers(), config.protocol());
+        }
+        return anonymous;
+    }
+
     private X509ExtendedTrustManager servers() {
-        Path ca = config.trustedCa();
-        return ca == null
+        return selfSigned && config.trustedCa() == null
                 ? new AnyCertificate()
-                : CertificatePolicy.ofServers(
-                        Tls.trust(Pem.certificates(ca), true), config.admission());
+                : CertificatePolicy.ofServers(Tls.trust(authorities(), true), config.admission());
     }
 
     private List<Path> files(Path certificate, Path key) {
