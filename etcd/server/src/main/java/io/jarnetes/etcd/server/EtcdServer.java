@@ -2,11 +2,13 @@ package io.jarnetes.etcd.server;
 
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.Supervisor;
+import io.jarnetes.base.log.Failures;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.server.apply.Quota;
 import io.jarnetes.etcd.server.boot.BootState;
 import io.jarnetes.etcd.server.boot.Bootstrap;
+import io.jarnetes.etcd.server.boot.DataDirectory;
 import io.jarnetes.etcd.server.boot.StoreOpener;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.config.EtcdConfig;
@@ -179,7 +181,7 @@ public final class EtcdServer implements AutoCloseable {
         PeerClient peerClient =
                 new PeerClient(new PeerHttpClient(runtime.peerLoops(), tls.dialling()));
         Disk disk = Disk.real();
-        boolean initialized = disk.exists(config.walPath());
+        boolean initialized = DataDirectory.isInitialized(config);
         Bootstrap bootstrap = new Bootstrap(config, disk, peerClient, time::nanoTime, log);
         BootState boot = bootstrap.boot();
         EtcdServer server;
@@ -330,6 +332,7 @@ public final class EtcdServer implements AutoCloseable {
         if (!closed.compareAndSet(false, true)) {
             return;
         }
+        log.info("closing etcd server", "name", config.name());
         handOver();
         tasks.close();
         ports.close();
@@ -388,7 +391,7 @@ public final class EtcdServer implements AutoCloseable {
             } catch (TimeoutException e) {
                 // Not ready yet: check the deadline and wait again.
             } catch (ExecutionException e) {
-                throw new BootException("the member did not become ready: " + e.getCause(), e);
+                throw new BootException("the member did not become ready: " + Failures.text(e), e);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return;

@@ -2,20 +2,26 @@ package io.jarnetes.etcd.server;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.jarnetes.base.Futures;
+import io.jarnetes.base.log.Failures;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseKeepAliveRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseKeepAliveResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseTimeToLiveRequest;
 import io.jarnetes.etcd.proto.leasepb.LeaseInternalRequest;
 import io.jarnetes.etcd.proto.leasepb.LeaseInternalResponse;
+import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.server.apply.ServerError;
 import io.jarnetes.etcd.server.apply.ServerException;
 import io.jarnetes.etcd.server.http.HttpApi;
 import io.jarnetes.etcd.server.member.EtcdMember;
+import io.jarnetes.etcd.server.member.SlowWork;
 import io.jarnetes.etcd.server.peer.PeerEndpoint;
 import io.jarnetes.etcd.server.peer.PeerEndpoint.Request;
 import io.jarnetes.etcd.server.peer.PeerEndpoint.Response;
+import io.jarnetes.etcd.server.peer.protocol.PeerHeaders;
+import io.jarnetes.etcd.server.tasks.ForwardedCaller;
 import io.jarnetes.etcd.server.tasks.Leases;
 import io.jarnetes.etcd.server.tasks.Reconfiguration;
+import io.jarnetes.etcd.server.v3rpc.AuthRules;
 import io.jarnetes.etcd.storage.lease.LeaseException;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.membership.MemberJson;
@@ -28,6 +34,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -36,27 +43,39 @@ final class PeerEndpoints {
     private static final String PROTOBUF = "application/protobuf";
     private static final String JSON = "application/json";
     private static final String TEXT = "text/plain; charset=utf-8";
+    private static final int MAX_WAITING_HASHES = 16;
+    private static final Response UNREADABLE = Response.error(400, "error unmarshalling request");
 
     private final EtcdMember member;
     private final Leases leases;
+    private final SlowWork hashes;
     private final JsonMapper json = JsonMapper.builder().build();
 
     PeerEndpoints(EtcdMember member, Leases leases) {
         this.member = member;
         this.leases = leases;
+        this.hashes = new SlowWork(member.runtime().background(), MAX_WAITING_HASHES);
     }
 
     /** The endpoint for each path. */
     Map<String, PeerEndpoint> byPath(Reconfiguration reconfiguration) {
         Map<String, PeerEndpoint> endpoints = new LinkedHashMap<>();
-        endpoints.put("/members", r -> done(Response.of(200, JSON, members())));
-        endpoints.put("/version", r -> done(text(200, JSON, HttpApi.versionJson(member))));
-        endpoints.put("/leases", this::renew);
-        endpoints.put("/leases/internal", this::timeToLive);
-        endpoints.put("/members/promote/", r -> promote(r, reconfiguration));
-        endpoints.put("/downgrade/enabled", r -> downgradeEnabled());
-        endpoints.put("/members/hashkv", this::hashKv);
+        endpoints.put("/members", only("GET", r -> done(Response.of(200, JSON, members()))));
+        endpoints.put(
+                "/version", only("GET", r -> done(text(200, JSON, HttpApi.versionJson(member)))));
+        endpoints.put("/leases", only("POST", this::renew));
+        endpoints.put("/leases/internal", only("POST", this::timeToLive));
+        endpoints.put("/members/promote/", only("POST", r -> promote(r, reconfiguration)));
+        endpoints.put("/downgrade/enabled", only("GET", r -> downgradeEnabled()));
+        endpoints.put("/members/hashkv", only("GET", this::hashKv));
         return endpoints;
+    }
+
+    private static PeerEndpoint only(String method, PeerEndpoint endpoint) {
+        return request ->
+                request.method().equals(method)
+                        ? endpoint.handle(request)
+                        : done(Response.allowOnly(method));
     }
 
     private static CompletionStage<Response> done(Response response) {
@@ -91,7 +110,7 @@ final class PeerEndpoints {
                                                     .toByteArray())
                                     : leaseFailure(failure));
         } catch (InvalidProtocolBufferException e) {
-            return done(text(400, TEXT, "error unmarshalling request\n"));
+            return done(UNREADABLE);
         }
     }
 
@@ -111,7 +130,7 @@ final class PeerEndpoints {
                                                     .toByteArray())
                                     : leaseFailure(failure));
         } catch (InvalidProtocolBufferException e) {
-            return done(text(400, TEXT, "error unmarshalling request\n"));
+            return done(UNREADABLE);
         }
     }
 
@@ -127,21 +146,26 @@ final class PeerEndpoints {
 
     private CompletionStage<Response> promote(Request request, Reconfiguration reconfiguration) {
         String id = request.path().substring("/members/promote/".length());
-        long member;
+        long learner;
         try {
-            member = Long.parseUnsignedLong(id);
+            learner = Long.parseUnsignedLong(id);
         } catch (NumberFormatException e) {
             return done(text(404, TEXT, "member " + id + " not found in cluster\n"));
         }
-        return reconfiguration
-                .promoteHere(member)
+        // The read lets this member know a token that the follower knows.
+        return member.linearizable()
+                .thenRun(() ->
+                        AuthRules.requireAdmin(
+                                member, ForwardedCaller.of(request.headers(), member.config())))
+                .thenCompose(v -> reconfiguration.promoteHere(learner))
                 .handle((v, failure) ->
                         failure == null
                                 ? Response.of(200, JSON, members())
                                 : promoteFailure(Futures.cause(failure)));
     }
 
-    private static Response promoteFailure(Throwable cause) {
+    private Response promoteFailure(Throwable cause) {
+        member.log().warn("failed to promote a member", "error", cause);
         boolean unknown =
                 cause instanceof MembershipException e
                         && e.code() == MembershipException.Code.ID_NOT_FOUND;
@@ -149,8 +173,9 @@ final class PeerEndpoints {
                 cause instanceof MembershipException
                         || (cause instanceof ServerException s
                                 && s.error() == ServerError.LEARNER_NOT_READY);
-        int status = unknown ? 404 : precondition ? 412 : 500;
-        return text(status, TEXT, cause.getMessage() + "\n");
+        return precondition
+                ? Response.error(unknown ? 404 : 412, Failures.text(cause))
+                : text(500, JSON, "{\"message\":\"Internal Server Error\"}");
     }
 
     private CompletionStage<Response> downgradeEnabled() {
@@ -164,11 +189,18 @@ final class PeerEndpoints {
     }
 
     private CompletionStage<Response> hashKv(Request request) {
-        JsonNode asked = json.readTree(request.body());
-        long revision = asked.path("revision").asLong(0);
-        return CompletableFuture.supplyAsync(
-                        () -> member.stores().mvcc().hashByRev(revision),
-                        member.runtime().background())
+        String cluster = request.headers().get(PeerHeaders.CLUSTER_ID, "");
+        // A cluster that is being replaced at the same URLs would take our hash for corruption.
+        if (!cluster.isEmpty() && !cluster.equals(Ids.hex(member.stores().cluster().clusterId()))) {
+            return done(Response.error(412, PeerHeaders.CLUSTER_ID_MISMATCH));
+        }
+        long revision;
+        try {
+            revision = json.readValue(request.body(), JsonNode.class).path("revision").asLong(0);
+        } catch (JacksonException e) {
+            return done(UNREADABLE);
+        }
+        return hashes.run(member::isStopped, () -> member.stores().mvcc().hashByRev(revision))
                 .handle((hash, failure) ->
                         failure == null
                                 ? text(200, JSON, hashJson(hash))

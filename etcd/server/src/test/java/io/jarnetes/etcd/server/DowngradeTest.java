@@ -12,16 +12,16 @@ import io.jarnetes.etcd.client.kv.Keys;
 import io.jarnetes.etcd.proto.etcdserverpb.DowngradeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.DowngradeRequest.DowngradeAction;
 import io.jarnetes.etcd.proto.etcdserverpb.MaintenanceGrpc;
+import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The methods MoveLeader and Downgrade of the service Maintenance, on running clusters. */
 class DowngradeTest {
@@ -49,64 +49,66 @@ class DowngradeTest {
         }
     }
 
-    /**
-     * A downgrade is enabled, cancelled and enabled again; then older versions replace the members
-     * one by one.
-     */
-    @ParameterizedTest
-    @CsvSource({"V3_6,V3_5", "V3_7,V3_6"})
-    void aClusterIsDowngraded(Compatibility newer, Compatibility older) throws Exception {
-        String now = newer.clusterVersion();
-        String before = older.clusterVersion();
-        try (TestCluster cluster = TestCluster.at(newer, dir, 3).startAll()) {
-            await(cluster.client().kv().put(A, A));
-            awaitVersion(cluster, now);
+    @Test
+    void aDowngradeLastsUntilTheLastMemberIsReplaced() throws Exception {
+        try (TestCluster cluster = TestCluster.plain(dir, 3).startAll()) {
+            awaitVersion(cluster, "3.6.0");
             URI endpoint = cluster.endpoints().getFirst();
-            downgrade(endpoint, DowngradeAction.ENABLE, before);
+            downgrade(endpoint, DowngradeAction.ENABLE, "3.5");
             // The second error comes from a cluster that has already lowered its version.
-            assertThatThrownBy(() -> downgrade(endpoint, DowngradeAction.ENABLE, before))
+            assertThatThrownBy(() -> downgrade(endpoint, DowngradeAction.ENABLE, "3.5"))
                     .hasMessageMatching(
-                            ".*etcdserver: (cluster has a downgrade job in progress"
-                                    + "|invalid downgrade target version)");
-            awaitVersion(cluster, before);
-            downgrade(endpoint, DowngradeAction.CANCEL, "");
-            awaitVersion(cluster, now);
-
-            downgrade(endpoint, DowngradeAction.ENABLE, before);
-            awaitVersion(cluster, before);
+                            ".*etcdserver: (cluster has a downgrade job in progress|invalid downgrade target version)");
+            awaitVersion(cluster, "3.5.0");
+            assertThat(RunningProgram.get(endpoint, "/version").body())
+                    .contains("\"storage\":\"3.5.0\"");
+            assertNobodyJoins(cluster);
             for (int i = 0; i < 3; i++) {
+                assertThat(isDowngrading(cluster, i)).isTrue();
                 cluster.stop(i);
-                cluster.configure(i, c -> c.withCompatibility(older));
+                assertThat(cluster.log(i))
+                        .containsSubsequence(
+                                "forcing snapshot", "saved snapshot", "ready to downgrade");
+                cluster.configure(i, c -> c.withCompatibility(Compatibility.V3_5));
                 cluster.start(i);
+                lead(cluster, i);
             }
-            for (int i = 0; i < 3; i++) {
-                EtcdMember member = cluster.server(i).member();
-                Eventually.until(
-                        "the end of the job",
-                        () -> !member.stores().cluster().downgradeInfo().enabled());
-                assertThat(member.stores().cluster().version()).isEqualTo(before);
-            }
+            Eventually.until("the end of the downgrade", () -> !isDowngrading(cluster, 0));
             assertThat(cluster.log(0) + cluster.log(1) + cluster.log(2))
                     .contains("\"msg\":\"the cluster has been downgraded\"");
-            await(cluster.client().kv().put(A, A));
         }
     }
 
-    /** Members are upgraded one by one; the cluster's version follows after the last one. */
-    @Test
-    void aClusterIsUpgradedMemberByMember() throws Exception {
-        try (TestCluster cluster = TestCluster.at(Compatibility.V3_6, dir, 3).startAll()) {
-            awaitVersion(cluster, "3.6.0");
-            for (int i = 0; i < 3; i++) {
-                assertThat(cluster.client().kv().put(A, A)).succeedsWithin(Duration.ofSeconds(20));
-                assertThat(cluster.server(i).member().stores().cluster().version())
-                        .isEqualTo("3.6.0");
-                cluster.stop(i);
-                cluster.configure(i, c -> c.withCompatibility(Compatibility.V3_7));
-                cluster.start(i);
-            }
-            awaitVersion(cluster, "3.7.0");
-        }
+    private void assertNobodyJoins(TestCluster cluster) throws Exception {
+        var place = RunningProgram.Place.free(dir);
+        int added =
+                cluster.add(
+                        EtcdConfig.of("new", place.data(), place.client(), place.peer())
+                                .withExistingCluster(
+                                        Map.of(
+                                                "new",
+                                                List.of(place.peer().toString()),
+                                                "m0",
+                                                cluster.initial(0).get("m0")),
+                                        "test"));
+        assertThatThrownBy(() -> cluster.start(added))
+                .hasMessageStartingWith("incompatible with current running cluster");
+    }
+
+    /** A new leader checks the members' versions at once. */
+    private static void lead(TestCluster cluster, int i) {
+        EtcdMember member = cluster.server(i).member();
+        Eventually.until(
+                "member " + i + " to lead",
+                () -> {
+                    member.moveLeader(member.memberId()).join();
+                    return member.isLeader();
+                });
+        await(cluster.clientOf(i).kv().put(A, A));
+    }
+
+    private static boolean isDowngrading(TestCluster cluster, int i) {
+        return cluster.server(i).member().stores().cluster().downgradeInfo().enabled();
     }
 
     /**

@@ -11,6 +11,7 @@ import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdClientConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.http.V2Routes;
+import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import java.net.URI;
 import java.nio.file.Path;
@@ -49,6 +50,24 @@ class LeaseTimeTest {
                     "the end of the lease",
                     () -> await(client.lease().timeToLive(id, false)).ttlSeconds() == -1);
             assertThat(await(client.maintenance().status()).header().raftTerm()).isEqualTo(term);
+        }
+    }
+
+    /** The others may have a new leader, at which the lease has been renewed. */
+    @Test
+    void aLeaderWithoutAQuorumProposesNoRevocation() throws Exception {
+        try (TestCluster cluster = TestCluster.plain(dir, 2).startAll()) {
+            await(cluster.client().lease().grant(TTL_SECONDS, 7));
+            int leader = cluster.leader();
+            EtcdMember member = cluster.server(leader).member();
+            Eventually.until(
+                    "the last entry of the start",
+                    () -> "3.6.0".equals(member.stores().cluster().version()));
+            cluster.stop(1 - leader);
+            long last = member.raft().lastIndex();
+            cluster.time().advance(Duration.ofSeconds(2 * TTL_SECONDS));
+            Eventually.until("the leader to step down", () -> !member.isLeader());
+            assertThat(member.raft().lastIndex()).isEqualTo(last);
         }
     }
 }

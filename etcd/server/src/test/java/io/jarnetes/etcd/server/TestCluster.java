@@ -32,6 +32,7 @@ public final class TestCluster implements AutoCloseable {
     static final long READY_MILLIS = 30_000;
 
     private final Path dir;
+    private final ServerTime time = new ServerTime();
     private final EtcdRuntime runtime = EtcdRuntime.create(2);
     private final List<EtcdConfig> configs = new ArrayList<>();
     private final List<@Nullable EtcdServer> servers = new ArrayList<>();
@@ -102,7 +103,7 @@ public final class TestCluster implements AutoCloseable {
                                         java.nio.file.StandardOpenOption.APPEND)),
                         Log.Level.INFO,
                         "test");
-        servers.set(i, EtcdServer.start(configs.get(i), runtime, new ServerTime(), v2Routes, log));
+        servers.set(i, EtcdServer.start(configs.get(i), runtime, time, v2Routes, log));
     }
 
     public void start(int i) throws IOException, TimeoutException {
@@ -162,6 +163,11 @@ public final class TestCluster implements AutoCloseable {
 
     public EtcdConfig config(int i) {
         return configs.get(i);
+    }
+
+    /** The clock by which leases expire. */
+    ServerTime time() {
+        return time;
     }
 
     EtcdRuntime runtime() {

@@ -70,7 +70,7 @@ class TokensTest {
         }
     }
 
-    private static String loginAsRoot(ManagedChannel channel) {
+    static String loginAsRoot(ManagedChannel channel) {
         AuthGrpc.AuthBlockingStub auth = AuthGrpc.newBlockingStub(channel);
         auth.userAdd(AuthUserAddRequest.newBuilder().setName("root").setPassword("x").build());
         auth.roleAdd(AuthRoleAddRequest.newBuilder().setName("root").build());

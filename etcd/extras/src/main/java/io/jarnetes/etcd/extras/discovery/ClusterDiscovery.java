@@ -6,6 +6,7 @@ import io.jarnetes.etcd.extras.discovery.Registry.Registered;
 import io.jarnetes.etcd.extras.discovery.TokenDiscovery.Login;
 import io.jarnetes.etcd.extras.proxy.Backend;
 import io.jarnetes.etcd.extras.proxy.Members;
+import io.jarnetes.etcd.server.boot.DataDirectory;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.InitialClusterFlag;
@@ -13,7 +14,6 @@ import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.jarnetes.etcd.server.program.DiscoveryService;
 import io.jarnetes.etcd.server.tls.DialledTls;
 import io.jarnetes.etcd.storage.membership.Member;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +39,7 @@ public final class ClusterDiscovery {
         if (config.cluster().existing()) {
             return config;
         }
-        if (Files.exists(config.walPath())) {
+        if (DataDirectory.isInitialized(config)) {
             log.warn(
                     "discovery token is ignored since cluster already initialized; valid logs are"
                             + " found",

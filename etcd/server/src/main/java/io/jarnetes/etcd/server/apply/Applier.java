@@ -25,6 +25,7 @@ public final class Applier {
     private final ApplyEvents events;
     private final RequestApplier requests;
     private final MembershipApplier membership;
+    private final AuthLog authLog;
     private ConfState confState;
 
     /**
@@ -40,6 +41,7 @@ public final class Applier {
         this.stores = stores;
         this.events = events;
         this.confState = confState;
+        this.authLog = new AuthLog(log);
         this.requests = new RequestApplier(stores, quota, events, rules);
         this.membership = new MembershipApplier(stores, events, log);
     }
@@ -47,6 +49,14 @@ public final class Applier {
     /** The configuration after the last applied conf change. */
     public ConfState confState() {
         return confState;
+    }
+
+    /**
+     * Whether the entries since the last call have lowered the cluster's version. That calls for a
+     * snapshot: an older program refuses to start if it reads of the newer version in the log.
+     */
+    public boolean takeDowngraded() {
+        return membership.takeDowngraded();
     }
 
     /** Continues from a snapshot of the leader. */
@@ -105,6 +115,9 @@ public final class Applier {
                 RequestKinds.of(request),
                 outcome.result().failure() != null,
                 System.nanoTime() - began);
+        if (outcome.result().failure() == null) {
+            authLog.applied(request);
+        }
         if (outcome.outOfSpace()) {
             events.outOfSpace(id, outcome.result());
         } else {

@@ -13,6 +13,7 @@ import io.jarnetes.etcd.storage.membership.MemberJson;
 import io.jarnetes.etcd.storage.membership.MembershipException;
 import io.jarnetes.etcd.storage.membership.RaftCluster;
 import io.jarnetes.etcd.storage.membership.V2Membership;
+import io.jarnetes.etcd.storage.membership.VersionNumbers;
 import io.jarnetes.etcd.storage.v2store.V2Store;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,7 @@ final class MembershipApplier {
     private final ApplyEvents events;
     private final Log log;
     private final @Nullable V2Membership v2;
+    private boolean downgraded;
 
     MembershipApplier(Stores stores, ApplyEvents events, Log log) {
         this.stores = stores;
@@ -208,6 +210,8 @@ final class MembershipApplier {
             v2.version(version);
         }
         if (!fresh) {
+            // The entry is replayed, so the member stopped before it had taken the snapshot.
+            downgraded |= version.equals(cluster().downgradeInfo().targetVersion());
             return;
         }
         String before = cluster().version();
@@ -218,6 +222,23 @@ final class MembershipApplier {
             log.info(
                     "updated cluster version", "from", shortened(before), "to", shortened(version));
         }
+        log.info("enabled capabilities for version", "cluster-version", shortened(version));
+        if (before != null && VersionNumbers.minor(version) < VersionNumbers.minor(before)) {
+            log.info(
+                    "Cluster version downgrade detected, forcing snapshot",
+                    "prev-cluster-version",
+                    before,
+                    "new-cluster-version",
+                    version);
+            downgraded = true;
+        }
+    }
+
+    /** Whether the cluster's version was lowered since the last call. */
+    boolean takeDowngraded() {
+        boolean was = downgraded;
+        downgraded = false;
+        return was;
     }
 
     private static String shortened(String version) {

@@ -1,8 +1,12 @@
 package io.jarnetes.etcd.server.apply;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.jarnetes.etcd.storage.alarm.AlarmStore;
 import io.jarnetes.etcd.storage.auth.AuthStore;
 import io.jarnetes.etcd.storage.backend.Backend;
+import io.jarnetes.etcd.storage.backend.Bucket;
+import io.jarnetes.etcd.storage.backend.Meta;
 import io.jarnetes.etcd.storage.lease.Lessor;
 import io.jarnetes.etcd.storage.membership.RaftCluster;
 import io.jarnetes.etcd.storage.mvcc.Mvcc;
@@ -16,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Stores {
     private static final long RETRY_COMMIT_NANOS = 100_000;
+
+    /** The version of a database that names none: the field came with 3.6. */
+    public static final String UNNAMED_VERSION = "3.5.0";
 
     private final Mvcc mvcc;
     private final Lessor lessor;
@@ -72,6 +79,22 @@ public final class Stores {
 
     public @Nullable V2Store v2() {
         return v2;
+    }
+
+    /** The version of the database's schema, such as "3.6.0". */
+    public String storageVersion() {
+        byte[] version = backend.get(Bucket.META, Meta.key(Meta.STORAGE_VERSION));
+        return version == null ? UNNAMED_VERSION : new String(version, UTF_8);
+    }
+
+    /** Only for the apply thread. */
+    public void setStorageVersion(String version) {
+        byte[] key = Meta.key(Meta.STORAGE_VERSION);
+        if (version.equals(UNNAMED_VERSION)) {
+            backend.delete(Bucket.META, key);
+        } else {
+            backend.put(Bucket.META, key, version.getBytes(UTF_8));
+        }
     }
 
     /** Commits all changes, and waits for that. Only for the apply thread. */

@@ -9,12 +9,12 @@ import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.server.apply.Stores;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.config.EtcdConfig;
-import io.jarnetes.etcd.server.config.VersionNumbers;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.membership.MemberIds;
 import io.jarnetes.etcd.storage.membership.MemberJson;
+import io.jarnetes.etcd.storage.membership.VersionNumbers;
 import io.jarnetes.etcd.storage.snap.Snapshotter;
 import io.jarnetes.etcd.storage.wal.Wal;
 import java.nio.file.Path;
@@ -77,7 +77,8 @@ public final class Bootstrap {
     }
 
     private BootState bootFromDisk() {
-        if (Wal.exists(disk, config.walPath())) {
+        DataDirectory.refuseProxy(disk, config.dataDir());
+        if (DataDirectory.isInitialized(config)) {
             return new Restart(config, disk, opener, opened, log).boot(snapshotter());
         }
         if (config.cluster().forceNew()) {
@@ -188,12 +189,14 @@ public final class Bootstrap {
     private Backend openBackend() {
         Backend backend = opener.backend();
         opened.add(backend::close);
+        opener.defragmentIfWorthwhile(backend, log);
         return backend;
     }
 
     // Joining
 
     private BootState join() {
+        initial.checkForJoining();
         List<String> others = initial.othersUrls();
         RemoteCluster.Found found = remote.findWith(config.cluster().initial().size(), others);
         if (found == null) {
@@ -207,6 +210,7 @@ public final class Bootstrap {
         }
         requireCompatible(others);
         List<Member> members = initial.matched(found.members());
+        Learners.requireAtMost(config.cluster().maxLearners(), members);
         Member self = initial.self(members);
         Snapshotter snapshotter = snapshotter();
         Backend backend = openBackend();
@@ -232,20 +236,24 @@ public final class Bootstrap {
     }
 
     private void requireCompatible(List<String> peers) {
+        String own = config.compatibility().version();
+        boolean newerMembers = false;
         for (RemoteCluster.Versions versions : remote.versions(peers)) {
-            String cluster = versions.cluster();
-            if (cluster.isEmpty() || cluster.equals("not_decided")) {
-                continue;
-            }
-            if (VersionNumbers.minor(cluster)
-                    > VersionNumbers.minor(config.compatibility().version())) {
+            int cluster = VersionNumbers.minor(versions.cluster());
+            if (cluster > VersionNumbers.minor(own)) {
                 throw new BootException(
                         "incompatible with current running cluster: its version is "
-                                + cluster
+                                + versions.cluster()
                                 + ", this member's is "
-                                + config.compatibility().version());
+                                + own);
             }
-            return;
+            newerMembers |= cluster > 0 && VersionNumbers.minor(versions.server()) > cluster;
+        }
+        // The answer needs a quorum, which may be waiting for this member. So ask only on
+        // suspicion.
+        if (newerMembers && remote.isDowngrading(peers)) {
+            throw new BootException(
+                    "incompatible with current running cluster: it is being downgraded; finish or cancel that first");
         }
     }
 }

@@ -2,6 +2,7 @@ package io.jarnetes.etcd.server.boot;
 
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.config.EtcdConfig;
+import io.jarnetes.etcd.server.config.InitialClusterFlag;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.text.GoQuote;
 import java.net.URI;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** The members that {@code --initial-cluster} names, with upstream's checks and errors. */
 final class InitialCluster {
@@ -63,16 +63,18 @@ final class InitialCluster {
         requireDistinct();
     }
 
+    /** Refuses a list with which this member can join no cluster. */
+    void checkForJoining() {
+        self(members());
+        requireDistinct();
+    }
+
     /** Refuses a configuration in which two members have the same URL. */
     private void requireDistinct() {
         Map<String, List<String>> initial = new TreeMap<>(config.cluster().initial());
         List<String> urls = initial.values().stream().flatMap(List::stream).toList();
         if (urls.stream().distinct().count() < urls.size()) {
-            String text =
-                    initial.entrySet().stream()
-                            .flatMap(e -> e.getValue().stream().map(url -> e.getKey() + "=" + url))
-                            .sorted()
-                            .collect(Collectors.joining(","));
+            String text = InitialClusterFlag.text(initial);
             throw new BootException("initial cluster " + text + " has duplicate url");
         }
     }

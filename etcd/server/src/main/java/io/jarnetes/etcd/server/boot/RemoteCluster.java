@@ -47,6 +47,9 @@ public interface RemoteCluster {
     /** The versions of those peers that answer, as {@code cluster version, server version}. */
     List<Versions> versions(List<String> peerUrls);
 
+    /** Whether a downgrade is enabled, by the first peer that answers. */
+    boolean isDowngrading(List<String> peerUrls);
+
     /**
      * @param cluster empty or "not_decided" before there is one
      */

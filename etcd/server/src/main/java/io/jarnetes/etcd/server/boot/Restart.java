@@ -5,6 +5,7 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.proto.etcdserverpb.Metadata;
 import io.jarnetes.etcd.raft.log.MemoryStorage;
 import io.jarnetes.etcd.raft.message.ConfState;
+import io.jarnetes.etcd.raft.message.Entry;
 import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.raft.message.Snapshot;
 import io.jarnetes.etcd.raft.message.SnapshotMetadata;
@@ -12,11 +13,10 @@ import io.jarnetes.etcd.server.apply.Stores;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
-import io.jarnetes.etcd.server.config.MemberOptions.V2Api;
-import io.jarnetes.etcd.server.config.VersionNumbers;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.membership.V2Snapshot;
+import io.jarnetes.etcd.storage.membership.VersionNumbers;
 import io.jarnetes.etcd.storage.snap.Snapshotter;
 import io.jarnetes.etcd.storage.wal.Wal;
 import io.jarnetes.etcd.storage.wal.WalContents;
@@ -61,6 +61,7 @@ final class Restart {
         Snapshot snapshot =
                 file.filter(f -> f.metadata().index() >= record.metadata().index()).orElse(record);
         requireBackend(backend, snapshot);
+        opener.defragmentIfWorthwhile(backend, log);
         Wal.Opened reopened =
                 Wal.open(disk, config.walPath(), WalSnapshot.of(snapshot), opener.walOptions());
         opened.add(reopened.wal()::close);
@@ -68,9 +69,7 @@ final class Restart {
         if (contents.repaired() != null) {
             log.warn("repaired the write-ahead log", "cut", contents.repaired());
         }
-        if (config.v2() == V2Api.REFUSED) {
-            V2Keys.refuse(snapshot, contents.entries());
-        }
+        V2Keys.check(config.v2(), snapshot, contents.entries(), log);
         Metadata metadata = metadata(contents);
         MemoryStorage storage = new MemoryStorage();
         if (!snapshot.isEmpty()) {
@@ -86,12 +85,7 @@ final class Restart {
                     ForceNewCluster.rewrite(
                             storage, reopened.wal(), self, backend.consistentIndex());
         }
-        Stores stores = opener.stores(backend, metadata.getClusterID(), metadata.getNodeID());
-        if (snapshot.data().length > 0) {
-            stores.cluster().complete(V2Snapshot.decode(snapshot.data()));
-        }
-        StoreOpener.recoverV2(stores, snapshot);
-        requireVersion(stores.cluster().version());
+        Stores stores = stores(backend, metadata, snapshot, contents.entries());
         log.info(
                 config.cluster().forceNew() ? "forcing restart member" : "restarting local member",
                 "cluster-id",
@@ -112,6 +106,34 @@ final class Restart {
                 List.of());
     }
 
+    private Stores stores(
+            Backend backend, Metadata metadata, Snapshot snapshot, List<Entry> entries) {
+        Stores stores = opener.stores(backend, metadata.getClusterID(), metadata.getNodeID());
+        requireVersion(stores.cluster().version());
+        requireSchema(stores.storageVersion());
+        if (snapshot.data().length > 0) {
+            stores.cluster().complete(V2Snapshot.decode(snapshot.data()));
+        }
+        StoreOpener.recoverV2(stores, snapshot);
+        Learners.repair(stores, snapshot, entries, log);
+        if (!config.cluster().forceNew()) {
+            Learners.requireAtMost(config.cluster().maxLearners(), stores.cluster().members());
+        }
+        return stores;
+    }
+
+    /** Members of 3.5 don't know the field, so they don't check it. */
+    private void requireSchema(String stored) {
+        Compatibility own = config.compatibility();
+        if (own != Compatibility.V3_5
+                && VersionNumbers.minor(stored) > VersionNumbers.minor(own.version())) {
+            throw new BootException(
+                    "version \""
+                            + stored
+                            + "\" is not supported: the database is newer than this member; raise --cluster-compatibility, or use etcdutl migrate");
+        }
+    }
+
     /**
      * Opens the database. If a crash interrupted the replacement by a received database, finishes
      * that first.
@@ -123,6 +145,7 @@ final class Restart {
             return own;
         }
         own.close();
+        log.info("Recovering from snapshot backend", "snapshot-index", index);
         opener.takeReceived(snapshotter, index);
         return opener.backend();
     }
@@ -149,7 +172,7 @@ final class Restart {
         long index = snapshot.metadata().index();
         if (backend.consistentIndex() < index) {
             throw new BootException(
-                    "the database ends at entry "
+                    "failed to find database snapshot file (snap: snapshot file doesn't exist): the database ends at entry "
                             + backend.consistentIndex()
                             + ", but the log continues from a snapshot at entry "
                             + index

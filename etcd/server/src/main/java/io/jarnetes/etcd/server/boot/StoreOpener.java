@@ -1,11 +1,11 @@
 package io.jarnetes.etcd.server.boot;
 
+import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.raft.message.Snapshot;
 import io.jarnetes.etcd.server.apply.Stores;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.MemberOptions.Feature;
-import io.jarnetes.etcd.server.config.VersionNumbers;
 import io.jarnetes.etcd.storage.alarm.AlarmStore;
 import io.jarnetes.etcd.storage.auth.AuthException;
 import io.jarnetes.etcd.storage.auth.AuthStore;
@@ -19,6 +19,7 @@ import io.jarnetes.etcd.storage.lease.Lessor;
 import io.jarnetes.etcd.storage.lease.LessorConfig;
 import io.jarnetes.etcd.storage.membership.RaftCluster;
 import io.jarnetes.etcd.storage.membership.V2Snapshot;
+import io.jarnetes.etcd.storage.membership.VersionNumbers;
 import io.jarnetes.etcd.storage.mvcc.Mvcc;
 import io.jarnetes.etcd.storage.snap.Snapshotter;
 import io.jarnetes.etcd.storage.v2store.V2Store;
@@ -72,21 +73,39 @@ public final class StoreOpener {
     /** Opens the database with upstream's bbolt options, or creates it. */
     public Backend backend() {
         EtcdConfig.Storage storage = config.storage();
-        Backend backend =
-                Backend.open(
-                        disk,
-                        databasePath(),
-                        options(),
-                        new BackendOptions(
-                                storage.batchInterval().toNanos(),
-                                storage.batchLimit(),
-                                System::nanoTime,
-                                synced));
+        return Backend.open(
+                disk,
+                databasePath(),
+                options(),
+                new BackendOptions(
+                        storage.batchInterval().toNanos(),
+                        storage.batchLimit(),
+                        System::nanoTime,
+                        synced));
+    }
+
+    /** For {@code --bootstrap-defrag-threshold-megabytes}. */
+    void defragmentIfWorthwhile(Backend backend, Log log) {
         long threshold = config.options().checks().defragMegabytes() * MEGABYTE;
-        if (threshold > 0 && backend.size() - backend.sizeInUse() >= threshold) {
-            backend.defrag();
+        if (threshold <= 0) {
+            return;
         }
-        return backend;
+        Log sizes =
+                log.with(
+                        "current-db-size-bytes",
+                        backend.size(),
+                        "current-db-size-in-use-bytes",
+                        backend.sizeInUse());
+        if (backend.size() - backend.sizeInUse() < threshold) {
+            sizes.info(
+                    "Skipping defragmentation",
+                    "experimental-bootstrap-defrag-threshold-bytes",
+                    threshold);
+            return;
+        }
+        sizes.info("defragmenting", "path", databasePath());
+        backend.defrag();
+        log.info("finished defragmenting directory", "current-db-size-bytes", backend.size());
     }
 
     private Options options() {

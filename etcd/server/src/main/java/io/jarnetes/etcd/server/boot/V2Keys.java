@@ -1,11 +1,13 @@
 package io.jarnetes.etcd.server.boot;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.proto.etcdserverpb.Request;
 import io.jarnetes.etcd.raft.message.Entry;
 import io.jarnetes.etcd.raft.message.EntryType;
 import io.jarnetes.etcd.raft.message.Snapshot;
 import io.jarnetes.etcd.server.config.BootException;
+import io.jarnetes.etcd.server.config.MemberOptions.V2Api;
 import io.jarnetes.etcd.storage.membership.V2Snapshot;
 import java.util.List;
 
@@ -25,10 +27,17 @@ final class V2Keys {
     private V2Keys() {}
 
     /**
-     * @throws BootException if there are any
+     * @throws BootException if there are any that this member must refuse
      */
-    static void refuse(Snapshot snapshot, List<Entry> entries) {
-        if (snapshot.data().length > 0 && V2Snapshot.holdsKeys(snapshot.data())) {
+    static void check(V2Api use, Snapshot snapshot, List<Entry> entries, Log log) {
+        if (use == V2Api.KEPT || use == V2Api.SERVED) {
+            return;
+        }
+        boolean stored = snapshot.data().length > 0 && V2Snapshot.holdsKeys(snapshot.data());
+        if (stored && use == V2Api.UNCHECKED) {
+            log.warn(
+                    "WARNING: --v2-deprecation=write-only-skip-check is enabled; v2 content detected, but validation check is being bypassed");
+        } else if (stored) {
             throw new BootException(
                     "detected disallowed custom content in v2store for stage"
                             + " --v2-deprecation=write-only"

@@ -174,7 +174,7 @@ public record EtcdConfig(
 
         /** The largest size of a message from or to a client. */
         public int maxMessageBytes() {
-            return maxRequestBytes + OVERHEAD_BYTES;
+            return (int) Math.min(Integer.MAX_VALUE, (long) maxRequestBytes + OVERHEAD_BYTES);
         }
     }
 
@@ -360,7 +360,9 @@ public record EtcdConfig(
 
     /** How API version 2 is handled; members of 3.6 don't have it. */
     public MemberOptions.V2Api v2() {
-        return compatibility == Compatibility.V3_5 ? options.v2() : MemberOptions.V2Api.REFUSED;
+        return compatibility == Compatibility.V3_5 || options.v2() == MemberOptions.V2Api.UNCHECKED
+                ? options.v2()
+                : MemberOptions.V2Api.REFUSED;
     }
 
     public EtcdConfig withOptions(MemberOptions value) {

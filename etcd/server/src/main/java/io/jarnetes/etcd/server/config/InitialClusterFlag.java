@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Parses {@code --initial-cluster}: {@code NAME=URL} for each member, separated by commas. */
 public final class InitialClusterFlag {
@@ -25,6 +26,14 @@ public final class InitialClusterFlag {
             }
         }
         return members;
+    }
+
+    /** The flag's value for these members, sorted. */
+    public static String text(Map<String, List<String>> members) {
+        return members.entrySet().stream()
+                .flatMap(e -> e.getValue().stream().map(url -> e.getKey() + "=" + url))
+                .sorted()
+                .collect(Collectors.joining(","));
     }
 
     private static String url(String word) {

@@ -36,6 +36,8 @@ public record MemberOptions(
     public enum V2Api {
         /** The member refuses to start when its data has v2 keys. */
         REFUSED,
+        /** Like {@link #REFUSED}, but keys in a snapshot don't prevent the start. */
+        UNCHECKED,
         /** It doesn't serve v2 keys, but keeps them for members that do. */
         KEPT,
         /** It serves v2 keys. */

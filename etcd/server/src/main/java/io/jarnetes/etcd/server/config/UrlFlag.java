@@ -7,6 +7,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Parses flags that hold URLs, separated by commas, with upstream's checks and error texts. */
 public final class UrlFlag {
@@ -88,6 +89,21 @@ public final class UrlFlag {
                 throw new BootException(
                         "--%s=%s is not supported yet by Jarnetes: use http or https for peers"
                                 .formatted(flag, url));
+            }
+        }
+        return urls;
+    }
+
+    /**
+     * @throws BootException if an advertised URL names no host
+     */
+    public static List<URI> requireHosts(String flag, List<URI> urls) {
+        for (URI url : urls) {
+            if (String.valueOf(url.getRawAuthority()).startsWith(":")) {
+                String all = urls.stream().map(URI::toString).collect(Collectors.joining(","));
+                throw new BootException(
+                        "--%s \"%s\" must be \"host:port\" (unexpected empty host (%s))"
+                                .formatted(flag, all, url));
             }
         }
         return urls;

@@ -87,7 +87,7 @@ public final class ApplyDriver {
      */
     public boolean shortenLog() {
         long index = applied.applied();
-        if (!isReplaying() && snapshots.due(index)) {
+        if (!isReplaying() && (applier.takeDowngraded() || snapshots.due(index))) {
             stores.commitAll();
             byte[] data = stores.snapshotJson();
             snapshots.taken(index);

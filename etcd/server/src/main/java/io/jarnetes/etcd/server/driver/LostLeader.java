@@ -3,6 +3,7 @@ package io.jarnetes.etcd.server.driver;
 import io.jarnetes.etcd.raft.RawNode;
 import io.jarnetes.etcd.raft.SoftState;
 import io.jarnetes.etcd.raft.StateType;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Starts an election soon after the leader's program has ended. That closes the leader's
@@ -34,6 +35,9 @@ public final class LostLeader {
     private long lost = NOBODY;
     private int ticks;
 
+    /** Whole ticks since the loss that led to the last early campaign. */
+    private final AtomicLong sinceLoss = new AtomicLong(Integer.MAX_VALUE);
+
     public LostLeader(long self, RawNode node) {
         this.self = self;
         this.node = node;
@@ -56,6 +60,7 @@ public final class LostLeader {
 
     /** To be called after each tick of the driver. */
     public void tick() {
+        sinceLoss.incrementAndGet();
         if (lost == NOBODY) {
             return;
         }
@@ -68,8 +73,18 @@ public final class LostLeader {
             node.forgetLeader();
         } else if (ticks > GRACE_TICKS && ticks >= tryAt()) {
             lost = NOBODY;
+            sinceLoss.set(ticks - 1L);
             node.campaign();
         }
+    }
+
+    /**
+     * For how many more ticks no election could have begun without this class. A leader of
+     * upstream's that is only cut off goes on renewing leases for two election time-outs, and
+     * relies on one of them passing before it has a successor. For any thread.
+     */
+    public long ticksAhead(int electionTicks) {
+        return Math.max(0, electionTicks - sinceLoss.get());
     }
 
     private long tryAt() {

@@ -6,7 +6,6 @@ import io.jarnetes.etcd.server.exchange.Exchange;
 import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.gateway.Gateway;
 import io.jarnetes.etcd.server.member.EtcdMember;
-import io.jarnetes.etcd.server.tasks.MemberStatus;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -190,7 +189,7 @@ public final class HttpApi implements HttpSite {
         if (member.config().compatibility() == Compatibility.V3_5) {
             return json + "}";
         }
-        String storage = MemberStatus.storageVersion(member);
-        return json + ",\"storage\":\"" + (storage.isEmpty() ? "unknown" : storage) + "\"}";
+        String storage = member.stores().storageVersion();
+        return json + ",\"storage\":\"" + storage + "\"}";
     }
 }

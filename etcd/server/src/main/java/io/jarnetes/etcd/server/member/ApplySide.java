@@ -25,6 +25,7 @@ import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.jarnetes.etcd.server.peer.Transport;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.membership.Member;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -44,7 +45,6 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
     private final ServerMetrics metrics;
     private final Supervisor supervisor;
     private final Log log;
-    private final long election;
     private final long warningNanos;
     private final RaftSide raft;
     private final Proposals proposals;
@@ -79,7 +79,6 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
         this.metrics = metrics;
         this.supervisor = supervisor;
         this.log = log;
-        election = config.timing().election().toNanos();
         warningNanos = config.timing().warningApply().toNanos();
         peers = new KnownPeers(boot, runtime, metrics, supervisor);
         transfer = new SnapshotTransfer(boot, opener, runtime, log);
@@ -257,6 +256,16 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
     @Override
     public void measured(String op, boolean refused, long nanos) {
         metrics.applied(op, refused, nanos);
+        if (nanos > warningNanos) {
+            log.warn(
+                    "apply request took too long",
+                    "took",
+                    Duration.ofNanos(nanos),
+                    "expected-duration",
+                    Duration.ofNanos(warningNanos),
+                    "request",
+                    op);
+        }
     }
 
     @Override
@@ -278,7 +287,7 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
     @Override
     public void termBegun() {
         if (raft.leadership().status().lead() == boot.memberId()) {
-            stores.lessor().promote(election);
+            stores.lessor().promote(raft.leaseExtension().toNanos());
             if (events != null) {
                 events.termBegun();
             }

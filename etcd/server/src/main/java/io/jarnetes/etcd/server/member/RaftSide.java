@@ -176,6 +176,15 @@ final class RaftSide implements DriverEvents, ApplyDriver.Raft {
         return leadership;
     }
 
+    /** How much time a new leader adds to all leases, because the old one may still renew them. */
+    Duration leaseExtension() {
+        EtcdConfig.Timing timing = config.timing();
+        return timing.election()
+                .plus(
+                        timing.heartbeat()
+                                .multipliedBy(lostLeader.ticksAhead(timing.electionTicks())));
+    }
+
     ReadIndexer reads() {
         return reads;
     }

@@ -24,6 +24,9 @@ public final class PeerDialer {
     /** The time-out for making a connection, and for silence on a stream. */
     public static final int READ_TIMEOUT_MILLIS = 5000;
 
+    /** The same as upstream's. */
+    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
+
     private final PeerLoops loops;
     private final Supplier<@Nullable SslContext> tls;
 
@@ -75,8 +78,7 @@ public final class PeerDialer {
             SslHandler ssl =
                     context.newHandler(channel.alloc(), Urls.host(url), Urls.portOrDefault(url));
             // A handshake that is given up and repeated only adds to an overload.
-            ssl.setHandshakeTimeoutMillis(
-                    Load.stretch(Duration.ofMillis(READ_TIMEOUT_MILLIS)).toMillis());
+            ssl.setHandshakeTimeoutMillis(Load.stretch(HANDSHAKE_TIMEOUT).toMillis());
             channel.pipeline().addLast(ssl);
         }
         channel.pipeline().addLast(new HttpClientCodec(), handler);

@@ -20,11 +20,13 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.channels.ClosedChannelException;
+import java.util.Deque;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -35,16 +37,19 @@ import org.jspecify.annotations.Nullable;
  * Sends small requests to a peer, such as {@code /members} and {@code /version}.
  *
  * <p>Members ask each other for their time and version every few seconds, and a TLS handshake costs
- * far more than such a request. So the connection of a GET is kept for the next GET of the same
- * URL. Other requests get a new one, because they can't be repeated if a kept one turns out to be
+ * far more than such a request. So the connection of a request that can be repeated is kept for the
+ * next one to the same URL. Other requests get a new one, because a kept one may turn out to be
  * closed.
  */
 public final class PeerHttpClient {
+    /** How many idle connections are kept for one URL. */
+    public static final int MAX_KEPT_CONNECTIONS = 32;
+
     private static final int MAX_RESPONSE_BYTES = 64 * 1024 * 1024;
 
     private final PeerDialer dialer;
     private final int keepMillis;
-    private final Map<URI, PeerConnection> kept = new ConcurrentHashMap<>();
+    private final Map<URI, Deque<PeerConnection>> kept = new ConcurrentHashMap<>();
 
     /**
      * @param tls the context for {@code https}, called for each connection
@@ -93,9 +98,29 @@ public final class PeerHttpClient {
 
     public CompletableFuture<Response> request(
             String method, URI url, Consumer<HttpHeaders> headers, byte[] body, int timeoutMillis) {
-        Request request =
-                new Request(HttpMethod.valueOf(method), url, headers, body, timeoutMillis);
-        PeerConnection idle = request.repeatable() ? kept.remove(url) : null;
+        return send(
+                new Request(
+                        HttpMethod.valueOf(method),
+                        url,
+                        headers,
+                        body,
+                        timeoutMillis,
+                        method.equals("GET")));
+    }
+
+    /** Posts a protobuf message that may arrive twice. */
+    public CompletableFuture<Response> postRepeatable(URI url, byte[] body, int timeoutMillis) {
+        Consumer<HttpHeaders> type =
+                headers -> headers.set(HttpHeaderNames.CONTENT_TYPE, "application/protobuf");
+        return send(new Request(HttpMethod.POST, url, type, body, timeoutMillis, true));
+    }
+
+    private Deque<PeerConnection> kept(URI url) {
+        return kept.computeIfAbsent(url, u -> new LinkedBlockingDeque<>(MAX_KEPT_CONNECTIONS));
+    }
+
+    private CompletableFuture<Response> send(Request request) {
+        PeerConnection idle = request.repeatable() ? kept(request.url).pollFirst() : null;
         if (idle == null) {
             return dialAndSend(request);
         }
@@ -125,11 +150,8 @@ public final class PeerHttpClient {
             URI url,
             Consumer<HttpHeaders> headers,
             byte[] body,
-            int timeoutMillis) {
-
-        boolean repeatable() {
-            return method.equals(HttpMethod.GET);
-        }
+            int timeoutMillis,
+            boolean repeatable) {
 
         FullHttpRequest message() {
             FullHttpRequest message =
@@ -197,7 +219,9 @@ public final class PeerHttpClient {
 
         private void fail(Channel broken, Throwable why) {
             stopTimer();
-            kept.remove(url, this);
+            if (reusable) {
+                kept(url).remove(this);
+            }
             if (awaited != null) {
                 awaited.completeExceptionally(why);
             }
@@ -215,7 +239,7 @@ public final class PeerHttpClient {
             CompletableFuture<Response> result = awaited;
             awaited = null;
             boolean keep = result != null && reusable && HttpUtil.isKeepAlive(response);
-            if (keep && kept.putIfAbsent(url, this) == null) {
+            if (keep && kept(url).offerFirst(this)) {
                 failAfter(ctx.channel(), keepMillis);
             } else {
                 ctx.close();

@@ -1,5 +1,8 @@
 package io.jarnetes.etcd.server.peer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.handler.codec.http.HttpHeaders;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
@@ -18,12 +21,23 @@ public interface PeerEndpoint {
      * A request.
      *
      * @param path without the query
-     * @param query without the question mark, empty for none
      */
-    record Request(String method, String path, String query, byte[] body) {}
+    record Request(String method, String path, HttpHeaders headers, byte[] body) {}
 
     /** A response. The transport adds the cluster's id to the headers. */
     record Response(int status, String contentType, Map<String, String> headers, byte[] body) {
+        /** A refusal, as Go's {@code http.Error} writes it. */
+        public static Response error(int status, String text) {
+            return of(status, "text/plain; charset=utf-8", (text + "\n").getBytes(UTF_8));
+        }
+
+        /** The refusal of any other method than this one. */
+        public static Response allowOnly(String method) {
+            Response error = error(405, "Method Not Allowed");
+            return new Response(
+                    error.status, error.contentType, Map.of("Allow", method), error.body);
+        }
+
         /** A response without additional headers. */
         public static Response of(int status, String contentType, byte[] body) {
             return new Response(status, contentType, Map.of(), body);

@@ -3,14 +3,16 @@ package io.jarnetes.etcd.server.peer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.jarnetes.base.log.Failures;
 import io.jarnetes.etcd.proto.raftpb.Message;
 import io.jarnetes.etcd.raft.message.Ids;
+import io.jarnetes.etcd.server.peer.PeerEndpoint.Response;
 import io.jarnetes.etcd.server.peer.protocol.MessageCodec;
 import io.jarnetes.etcd.server.peer.protocol.MessageDecoder;
 import io.jarnetes.etcd.server.peer.protocol.PeerHeaders;
 import io.jarnetes.etcd.server.peer.protocol.PeerProtocolException;
 import io.jarnetes.etcd.server.peer.protocol.StreamType;
-import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -22,26 +24,27 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.util.ReferenceCountUtil;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
-import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Serves one connection of a peer: raft messages, streams, snapshots, probes, small requests. */
 final class PeerHandler extends ChannelInboundHandlerAdapter {
-    /**
-     * The size limit of a message that isn't a snapshot; the same as upstream's limit on a stream.
-     */
-    private static final int MAX_BODY_BYTES = MessageDecoder.MAX_MESSAGE_BYTES;
+    /** Upstream's limit of requests about leases; it suits all that aren't raft's. */
+    private static final int MAX_SMALL_BODY_BYTES = 64 * 1024;
 
     private static final String TEXT = "text/plain; charset=utf-8";
 
@@ -49,11 +52,12 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
     private final PeerContext context;
     private final SnapshotSink.Factory snapshots;
     private final Function<String, @Nullable PeerEndpoint> endpoints;
+    private final Semaphore bodyBytes;
 
-    /** The request whose body is arriving. */
+    /** The request that isn't answered yet. */
     private @Nullable HttpRequest request;
 
-    private @Nullable ByteBuf body;
+    private @Nullable ArrivingBody body;
     private @Nullable SnapshotReceiver snapshot;
 
     /**
@@ -65,7 +69,9 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
     PeerHandler(
             PeerTransport transport,
             SnapshotSink.Factory snapshots,
-            Function<String, @Nullable PeerEndpoint> endpoints) {
+            Function<String, @Nullable PeerEndpoint> endpoints,
+            Semaphore bodyBytes) {
+        this.bodyBytes = bodyBytes;
         this.transport = transport;
         this.context = transport.context();
         this.snapshots = snapshots;
@@ -75,7 +81,17 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object part) {
         try {
+            if (part instanceof HttpRequest && (request != null || !ctx.channel().isWritable())) {
+                // Members read an answer before they ask again. Otherwise answers would pile up.
+                done = true;
+                ctx.close();
+            }
             if (done) {
+                return;
+            }
+            if (part instanceof HttpObject http && http.decoderResult().isFailure()) {
+                done = true;
+                refuse(ctx, 400, "400 Bad Request");
                 return;
             }
             if (part instanceof HttpRequest head) {
@@ -95,16 +111,20 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
             ctx.writeAndFlush(
                     new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
         }
-        if (!path(head).equals(PeerHeaders.SNAPSHOT)) {
-            body = ctx.alloc().buffer();
-            return;
+        String path = path(head);
+        if (!path.equals(PeerHeaders.RAFT) && !path.equals(PeerHeaders.SNAPSHOT)) {
+            body = new ArrivingBody(bodyBytes, MAX_SMALL_BODY_BYTES);
+        } else if (isAllowed(ctx, head, HttpMethod.POST)) {
+            transport.addRemote(from(head), PeerHeaders.peerUrls(head.headers()));
+            ArrivingBody large = new ArrivingBody(bodyBytes, MessageDecoder.MAX_MESSAGE_BYTES);
+            if (path.equals(PeerHeaders.RAFT)) {
+                body = large;
+            } else {
+                snapshot =
+                        new SnapshotReceiver(
+                                transport, snapshots, large, ctx, answer -> answered(ctx, answer));
+            }
         }
-        if (!isAllowed(ctx, head, HttpMethod.POST)) {
-            done = true;
-            return;
-        }
-        transport.addRemote(from(head), PeerHeaders.peerUrls(head.headers()));
-        snapshot = new SnapshotReceiver(context, snapshots, ctx, answer -> answered(ctx, answer));
     }
 
     private static long from(HttpRequest head) {
@@ -125,18 +145,16 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
             return;
         }
         HttpRequest head = request;
-        ByteBuf collected = body;
+        ArrivingBody collected = body;
         if (head == null || collected == null) {
             return;
         }
-        if (collected.readableBytes() + content.content().readableBytes() > MAX_BODY_BYTES) {
-            refuse(ctx, 413, "request entity too large");
-            return;
-        }
-        collected.writeBytes(content.content());
-        if (last) {
-            byte[] bytes = new byte[collected.readableBytes()];
-            collected.readBytes(bytes);
+        Response refusal = collected.add(content.content());
+        if (refusal != null) {
+            release();
+            send(ctx, refusal);
+        } else if (last) {
+            byte[] bytes = ByteBufUtil.getBytes(collected.bytes());
             release();
             serve(ctx, head, bytes);
         }
@@ -158,21 +176,18 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
     // ---- /raft
 
     private void message(ChannelHandlerContext ctx, HttpRequest head, byte[] bytes) {
-        if (!isAllowed(ctx, head, HttpMethod.POST)) {
-            return;
-        }
-        transport.addRemote(from(head), PeerHeaders.peerUrls(head.headers()));
-        context.metrics().receivedBytes(from(head), bytes.length);
+        long from = transport.metricsId(from(head));
+        context.metrics().receivedBytes(from, bytes.length);
         try {
             context.raft().process(MessageCodec.fromProto(Message.parseFrom(bytes)));
             respond(ctx, 204, "", "");
         } catch (InvalidProtocolBufferException | PeerProtocolException e) {
-            context.metrics().receivedFailure(from(head));
+            context.metrics().receivedFailure(from);
             respond(ctx, 400, TEXT, "error unmarshalling raft message\n");
         } catch (MemberRemovedException e) {
             respond(ctx, 403, TEXT, e.getMessage() + "\n");
         } catch (RuntimeException e) {
-            context.metrics().receivedFailure(from(head));
+            context.metrics().receivedFailure(from);
             respond(ctx, 500, TEXT, "error processing raft message\n");
         }
     }
@@ -240,30 +255,27 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
             respond(ctx, 404, TEXT, "404 page not found\n");
             return;
         }
-        String query =
-                head.uri().length() > path.length() ? head.uri().substring(path.length() + 1) : "";
+
         // One request at a time: the next is read when this one is answered.
         ctx.channel().config().setAutoRead(false);
-        endpoint.handle(new PeerEndpoint.Request(head.method().name(), path, query, bytes))
+        endpoint.handle(new PeerEndpoint.Request(head.method().name(), path, head.headers(), bytes))
                 .whenComplete((answer, failure) ->
                         ctx.executor().execute(() -> answered(ctx, answer, failure)));
     }
 
     private void answered(
-            ChannelHandlerContext ctx,
-            PeerEndpoint.@Nullable Response answer,
-            @Nullable Throwable failure) {
+            ChannelHandlerContext ctx, @Nullable Response answer, @Nullable Throwable failure) {
         ctx.channel().config().setAutoRead(true);
         if (answer != null) {
             answered(ctx, answer);
         } else {
-            respond(ctx, 500, TEXT, String.valueOf(failure) + "\n");
+            refuse(ctx, 500, Failures.text(Objects.requireNonNull(failure)));
         }
     }
 
-    private void answered(ChannelHandlerContext ctx, PeerEndpoint.Response answer) {
+    private void answered(ChannelHandlerContext ctx, Response answer) {
         snapshot = null;
-        send(ctx, answer.status(), answer.contentType(), answer.headers(), answer.body());
+        send(ctx, answer);
     }
 
     /**
@@ -271,12 +283,7 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
      */
     private boolean isAllowed(ChannelHandlerContext ctx, HttpRequest head, HttpMethod method) {
         if (!head.method().equals(method)) {
-            send(
-                    ctx,
-                    405,
-                    TEXT,
-                    Map.of("Allow", method.name()),
-                    "Method Not Allowed\n".getBytes(UTF_8));
+            send(ctx, Response.allowOnly(method.name()));
             return false;
         }
         String refusal = PeerHeaders.refusal(head.headers(), context.config());
@@ -303,33 +310,28 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void refuse(ChannelHandlerContext ctx, int status, String text) {
-        respond(ctx, status, TEXT, text + "\n");
+        send(ctx, Response.error(status, text));
     }
 
     private void respond(ChannelHandlerContext ctx, int status, String contentType, String text) {
-        send(ctx, status, contentType, Map.of(), text.getBytes(UTF_8));
+        send(ctx, Response.of(status, contentType, text.getBytes(UTF_8)));
     }
 
-    private void send(
-            ChannelHandlerContext ctx,
-            int status,
-            String contentType,
-            Map<String, String> headers,
-            byte[] bytes) {
+    private void send(ChannelHandlerContext ctx, Response answer) {
         HttpRequest head = request;
         request = null;
         FullHttpResponse response =
                 new DefaultFullHttpResponse(
                         HttpVersion.HTTP_1_1,
-                        HttpResponseStatus.valueOf(status),
-                        Unpooled.wrappedBuffer(bytes));
+                        HttpResponseStatus.valueOf(answer.status()),
+                        Unpooled.wrappedBuffer(answer.body()));
         identify(response);
-        headers.forEach((name, value) -> response.headers().set(name, value));
-        if (!contentType.isEmpty()) {
-            response.headers().set(HttpHeaderNames.CONTENT_TYPE, contentType);
+        answer.headers().forEach((name, value) -> response.headers().set(name, value));
+        if (!answer.contentType().isEmpty()) {
+            response.headers().set(HttpHeaderNames.CONTENT_TYPE, answer.contentType());
         }
-        if (status != 204) {
-            response.headers().set(HttpHeaderNames.CONTENT_LENGTH, bytes.length);
+        if (answer.status() != 204) {
+            response.headers().set(HttpHeaderNames.CONTENT_LENGTH, answer.body().length);
         }
         boolean keep = !done && head != null && HttpUtil.isKeepAlive(head);
         HttpUtil.setKeepAlive(response, keep);
@@ -353,6 +355,14 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
+    /** Closes a silent connection, unless it is this member that keeps the other waiting. */
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof IdleStateEvent && !done && ctx.channel().config().isAutoRead()) {
+            ctx.close();
+        }
+    }
+
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         release();
@@ -370,7 +380,7 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
                         "remote-addr",
                         String.valueOf(ctx.channel().remoteAddress()),
                         "error",
-                        cause.toString());
+                        PeerErrors.text(cause));
         ctx.close();
     }
 }

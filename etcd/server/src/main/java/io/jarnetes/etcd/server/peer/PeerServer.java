@@ -1,8 +1,10 @@
 package io.jarnetes.etcd.server.peer;
 
 import io.jarnetes.base.NettyTransport;
+import io.jarnetes.base.log.Failures;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.etcd.server.net.PeerLoops;
+import io.jarnetes.etcd.server.peer.protocol.MessageDecoder;
 import io.jarnetes.etcd.server.tls.ClientHosts;
 import io.jarnetes.etcd.server.tls.Rejections;
 import io.netty.channel.Channel;
@@ -12,17 +14,29 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.SslContext;
+import io.netty.handler.timeout.IdleStateHandler;
+import io.netty.util.NetUtil;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Listens for other members over HTTP/1.1, with or without TLS, on any number of addresses. */
 public final class PeerServer implements AutoCloseable {
+    private static final int MAX_CONNECTIONS = 2_048;
+
+    /**
+     * Longer than upstream's five seconds, after which the members themselves close idle
+     * connections.
+     */
+    private static final int SILENCE_SECONDS = 30;
+
+    private final Semaphore bodyBytes = new Semaphore(MessageDecoder.MAX_MESSAGE_BYTES);
     private final PeerTransport transport;
     private final SnapshotSink.Factory snapshots;
     private final Map<String, PeerEndpoint> endpoints;
@@ -82,15 +96,27 @@ public final class PeerServer implements AutoCloseable {
                         .bind()
                         .awaitUninterruptibly();
         if (!bound.isSuccess()) {
-            throw new IOException("listen tcp " + address + ": " + bound.cause(), bound.cause());
+            throw new IOException(
+                    "listen tcp "
+                            + NetUtil.toSocketAddressString(address)
+                            + ": "
+                            + Failures.text(bound.cause()),
+                    bound.cause());
         }
         channels.add(bound.channel());
         SocketAddress local = bound.channel().localAddress();
         return (InetSocketAddress) local;
     }
 
-    private void accept(
-            Channel channel, @Nullable Supplier<SslContext> tls, @Nullable ClientHosts hosts) {
+    void accept(Channel channel, @Nullable Supplier<SslContext> tls, @Nullable ClientHosts hosts) {
+        if (channels.size() > MAX_CONNECTIONS) {
+            transport
+                    .context()
+                    .log()
+                    .warn("rejected connection on peer endpoint", "error", "too many connections");
+            channel.close();
+            return;
+        }
         channels.add(channel);
         if (tls != null) {
             channel.pipeline()
@@ -100,8 +126,9 @@ public final class PeerServer implements AutoCloseable {
         }
         channel.pipeline()
                 .addLast(
+                        new IdleStateHandler(0, 0, SILENCE_SECONDS),
                         new HttpServerCodec(),
-                        new PeerHandler(transport, snapshots, this::endpoint));
+                        new PeerHandler(transport, snapshots, this::endpoint, bodyBytes));
     }
 
     /** The endpoint of a path, or otherwise the one that handles all paths below a prefix of it. */

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The {@link Transport} over etcd's peer protocol. Its server side is {@link PeerServer}. */
 public final class PeerTransport implements Transport {
+    private static final int MAX_REMOTES = 64;
+
     private final PeerContext context;
     private final Map<Long, Peer> peers = new ConcurrentHashMap<>();
     private final Map<Long, Remote> remotes = new ConcurrentHashMap<>();
@@ -111,6 +113,10 @@ public final class PeerTransport implements Transport {
         boolean known = peers.containsKey(id) || remotes.containsKey(id);
         if (closed || known || urls.isEmpty() || id == context.config().memberId()) {
             return;
+        }
+        if (remotes.size() >= MAX_REMOTES) {
+            // A real member comes back with its next request.
+            removePeer(remotes.keySet().iterator().next());
         }
         remotes.put(id, new Remote(context, id, urls));
         context.log()
@@ -214,6 +220,11 @@ public final class PeerTransport implements Transport {
     public synchronized void close() {
         closed = true;
         removeAllPeers();
+    }
+
+    /** The id under which a sender is counted: 0 for strangers, since labels are kept for ever. */
+    long metricsId(long id) {
+        return isPeer(id) ? id : 0;
     }
 
     /** Whether a member may open streams. */

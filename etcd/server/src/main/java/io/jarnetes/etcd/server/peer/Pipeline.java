@@ -94,7 +94,9 @@ final class Pipeline {
     private void next() {
         Message message;
         synchronized (this) {
-            if (inFlight >= MAX_IN_FLIGHT || queue.isEmpty()) {
+            // A proxy accepts connections for a member that is down, and some stop working after a
+            // few that they can't pass on. One is enough to find out that the member is back.
+            if (inFlight >= (status.isActive() ? MAX_IN_FLIGHT : 1) || queue.isEmpty()) {
                 return;
             }
             inFlight++;
@@ -137,7 +139,11 @@ final class Pipeline {
     static @Nullable Throwable failureOf(PeerHttpClient.Response response) {
         return switch (response.status()) {
             case 204 -> null;
-            case 403 -> new RemovedAnswerException();
+            // Upstream also answers 403 if another member has taken over the receiver's URL.
+            case 403 ->
+                    response.text().contains("mismatch member")
+                            ? new IOException(response.text().strip())
+                            : new RemovedAnswerException();
             case 412 ->
                     new IOException(new String(response.body(), StandardCharsets.UTF_8).strip());
             default -> new IOException("unexpected http status " + response.status());
@@ -156,7 +162,7 @@ final class Pipeline {
             return;
         }
         urls.unreachable(base);
-        status.deactivate("write", "pipeline", why.toString());
+        status.deactivate("write", "pipeline", PeerErrors.text(why));
         context.metrics().sentFailure(peer);
         context.raft().reportUnreachable(peer);
         if (why instanceof RemovedAnswerException) {

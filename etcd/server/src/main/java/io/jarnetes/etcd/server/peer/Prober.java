@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,7 +33,10 @@ final class Prober {
     private final long peer;
     private final UrlPicker urls;
     private @Nullable ScheduledFuture<?> timer;
-    private volatile boolean healthy = true;
+
+    /** Why the last probe failed, so that each reason is logged once; empty if it succeeded. */
+    private volatile String lastError = "";
+
     private volatile boolean probing;
 
     Prober(PeerContext context, long peer, UrlPicker urls) {
@@ -76,7 +80,12 @@ final class Prober {
                         Map.of(),
                         new byte[0],
                         PeerDialer.READ_TIMEOUT_MILLIS)
-                .whenComplete((response, failure) -> done(begin, response, failure));
+                .whenComplete((response, failure) -> {
+                    if (failure != null) {
+                        urls.unreachable(base);
+                    }
+                    done(begin, response, failure);
+                });
     }
 
     private void done(
@@ -84,7 +93,11 @@ final class Prober {
         probing = false;
         Duration rtt = Duration.ofNanos(System.nanoTime() - begin);
         if (response == null || response.status() != 200) {
-            if (healthy) {
+            String error =
+                    response != null
+                            ? "got unexpected HTTP status code " + response.status()
+                            : PeerErrors.text(Objects.requireNonNull(failure));
+            if (!error.equals(lastError)) {
                 context.log()
                         .warn(
                                 "prober detected unhealthy status",
@@ -95,12 +108,12 @@ final class Prober {
                                 "rtt",
                                 rtt,
                                 "error",
-                                String.valueOf(failure));
+                                error);
             }
-            healthy = false;
+            lastError = error;
             return;
         }
-        healthy = true;
+        lastError = "";
         context.metrics().roundTrip(peer, rtt.toNanos() / 1e9);
         warnOfDrift(response.text(), rtt);
     }

@@ -1,28 +1,46 @@
 package io.jarnetes.etcd.server.peer;
 
+import io.jarnetes.etcd.raft.message.Entry;
 import io.jarnetes.etcd.raft.message.Message;
 import io.jarnetes.etcd.raft.message.MessageType;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Limits the messages of each peer that wait for the raft thread, separately for proposals and for
- * all others, like upstream. Further messages are dropped, just as the network may lose them; raft
- * repeats what matters. For any thread.
+ * all others, like upstream, and the bytes of all of them. Further messages are dropped, just as
+ * the network may lose them; raft repeats what matters. For any thread.
  */
 public final class ReceiveBuffers {
     /** The limit for each peer and each of the two kinds. */
     public static final int SIZE = 4096;
 
-    private final Map<Buffer, AtomicInteger> waiting = new ConcurrentHashMap<>();
+    private static final int MAX_BUFFERS = 256;
+
+    private final Map<Buffer, Integer> waiting = new HashMap<>();
+    private final long maxBytes;
+    private long bytes;
 
     private record Buffer(long peer, boolean proposals) {}
 
-    private AtomicInteger of(Message message) {
-        return waiting.computeIfAbsent(
-                new Buffer(message.from(), message.type() == MessageType.MSG_PROP),
-                buffer -> new AtomicInteger());
+    public ReceiveBuffers() {
+        this(Runtime.getRuntime().maxMemory() / 4);
+    }
+
+    ReceiveBuffers(long maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
+    private static Buffer of(Message message) {
+        return new Buffer(message.from(), message.type() == MessageType.MSG_PROP);
+    }
+
+    private static long size(Message message) {
+        long size = (long) message.context().length + message.snapshot().data().length;
+        for (Entry entry : message.entries()) {
+            size += entry.data().length;
+        }
+        return size;
     }
 
     /**
@@ -30,16 +48,22 @@ public final class ReceiveBuffers {
      *
      * @throws ReceiveBufferFullException if there is none
      */
-    public void enter(Message message) {
-        AtomicInteger count = of(message);
-        if (count.incrementAndGet() > SIZE) {
-            count.decrementAndGet();
+    public synchronized void enter(Message message) {
+        Buffer buffer = of(message);
+        int count = waiting.getOrDefault(buffer, 0);
+        long size = size(message);
+        if (count >= SIZE
+                || bytes + size > maxBytes
+                || (count == 0 && waiting.size() >= MAX_BUFFERS)) {
             throw new ReceiveBufferFullException(message.from());
         }
+        waiting.put(buffer, count + 1);
+        bytes += size;
     }
 
     /** Releases a message's place when the raft thread takes it. */
-    public void leave(Message message) {
-        of(message).decrementAndGet();
+    public synchronized void leave(Message message) {
+        waiting.computeIfPresent(of(message), (buffer, count) -> count == 1 ? null : count - 1);
+        bytes -= size(message);
     }
 }

@@ -2,6 +2,7 @@ package io.jarnetes.etcd.server.peer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.jarnetes.base.log.Failures;
 import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.raft.message.Message;
 import io.jarnetes.etcd.raft.message.MessageType;
@@ -27,11 +28,13 @@ final class SnapshotReceiver {
 
     private static final String TEXT = "text/plain; charset=utf-8";
 
+    private final PeerTransport transport;
     private final PeerContext context;
     private final SnapshotSink.Factory sinks;
     private final ChannelHandlerContext ctx;
     private final Consumer<PeerEndpoint.Response> answer;
     private final MessageDecoder decoder = new MessageDecoder(MAX_MESSAGE_BYTES);
+    private final ArrivingBody arriving;
     private final ByteBuf head;
     private final long begin = System.nanoTime();
     private @Nullable Message message;
@@ -41,17 +44,21 @@ final class SnapshotReceiver {
 
     // Used on the blocking executor only, one task at a time.
     private @Nullable SnapshotSink sink;
+    private boolean aborted;
 
     SnapshotReceiver(
-            PeerContext context,
+            PeerTransport transport,
             SnapshotSink.Factory sinks,
+            ArrivingBody arriving,
             ChannelHandlerContext ctx,
             Consumer<PeerEndpoint.Response> answer) {
-        this.context = context;
+        this.transport = transport;
+        this.context = transport.context();
         this.sinks = sinks;
         this.ctx = ctx;
         this.answer = answer;
-        this.head = ctx.alloc().buffer();
+        this.arriving = arriving;
+        this.head = arriving.bytes();
     }
 
     /** The next piece of the body. */
@@ -62,7 +69,11 @@ final class SnapshotReceiver {
         Message begun = message;
         ByteBuf database = bytes;
         if (begun == null) {
-            head.writeBytes(bytes);
+            PeerEndpoint.Response refusal = arriving.add(bytes);
+            if (refusal != null) {
+                fail(refusal.status(), new String(refusal.body(), UTF_8).strip());
+                return;
+            }
             begun = readHead();
             database = head;
         }
@@ -108,6 +119,9 @@ final class SnapshotReceiver {
         writing++;
         ctx.channel().config().setAutoRead(false);
         onBlocking(() -> {
+            if (aborted) {
+                return;
+            }
             try {
                 SnapshotSink open = sink;
                 if (open == null) {
@@ -122,7 +136,9 @@ final class SnapshotReceiver {
                 ctx.executor().execute(() -> written(snap, last));
             } catch (RuntimeException | Error e) {
                 abort();
-                ctx.executor().execute(() -> fail(500, "failed to save KV snapshot (" + e + ")"));
+                ctx.executor()
+                        .execute(() ->
+                                fail(500, "failed to save KV snapshot (" + Failures.text(e) + ")"));
                 context.supervisor().check(e);
             }
         });
@@ -141,6 +157,7 @@ final class SnapshotReceiver {
     }
 
     private void abort() {
+        aborted = true;
         SnapshotSink open = sink;
         sink = null;
         if (open != null) {
@@ -164,7 +181,7 @@ final class SnapshotReceiver {
             fail(403, String.valueOf(e.getMessage()));
             return;
         } catch (RuntimeException e) {
-            fail(500, "failed to process raft message (" + e + ")");
+            fail(500, "failed to process raft message (" + Failures.text(e) + ")");
             return;
         }
         finish(snap.from(), true);
@@ -190,9 +207,9 @@ final class SnapshotReceiver {
 
     private void finish(long from, boolean stored) {
         finished = true;
-        head.release();
+        arriving.release();
         double seconds = (System.nanoTime() - begin) / 1e9;
-        context.metrics().snapshotReceived(from, stored, seconds);
+        context.metrics().snapshotReceived(transport.metricsId(from), stored, seconds);
     }
 
     /** The connection ended before the body did. */

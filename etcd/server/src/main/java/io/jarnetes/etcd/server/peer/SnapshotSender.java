@@ -95,10 +95,10 @@ final class SnapshotSender {
             log("sent database snapshot", snapshot, null);
         } else {
             urls.unreachable(base);
-            status.deactivate("post", "sendMsgSnap", why.toString());
+            status.deactivate("post", "sendMsgSnap", PeerErrors.text(why));
             context.metrics().sentFailure(peer);
             context.raft().reportUnreachable(peer);
-            log("failed to send database snapshot", snapshot, why.toString());
+            log("failed to send database snapshot", snapshot, PeerErrors.text(why));
             if (why instanceof Pipeline.RemovedAnswerException) {
                 context.raft().removedFromCluster();
             }
@@ -167,7 +167,7 @@ final class SnapshotSender {
         try {
             return future.get(seconds, TimeUnit.SECONDS);
         } catch (ExecutionException | CompletionException e) {
-            throw new IOException(String.valueOf(e.getCause()), e);
+            throw new IOException(PeerErrors.text(e), e);
         } catch (TimeoutException e) {
             throw new IOException("no answer in " + seconds + " s", e);
         } catch (InterruptedException e) {

@@ -19,10 +19,8 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
-import io.netty.handler.timeout.ReadTimeoutException;
 import io.netty.handler.timeout.ReadTimeoutHandler;
 import io.netty.util.ReferenceCountUtil;
-import java.io.EOFException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.RejectedExecutionException;
@@ -90,7 +88,7 @@ final class StreamReader {
                                 .dial(base, incoming)
                                 .whenComplete((opened, failure) -> {
                                     if (failure != null) {
-                                        failed(base, failure.toString());
+                                        failed(base, PeerErrors.text(failure));
                                     } else {
                                         incoming.begin(opened);
                                     }
@@ -164,7 +162,7 @@ final class StreamReader {
                             "from",
                             Ids.hex(m.from()),
                             "error",
-                            e.toString());
+                            e);
         }
     }
 
@@ -183,7 +181,7 @@ final class StreamReader {
          */
         private boolean begun;
 
-        private String reason = new EOFException("the peer closed the stream").toString();
+        private String reason = "EOF";
 
         Incoming(URI base) {
             this.base = base;
@@ -330,7 +328,7 @@ final class StreamReader {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-            reason = cause instanceof ReadTimeoutException ? "i/o timeout" : cause.toString();
+            reason = PeerErrors.text(cause);
             ctx.close();
         }
 

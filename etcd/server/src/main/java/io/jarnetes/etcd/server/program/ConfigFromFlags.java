@@ -2,6 +2,7 @@ package io.jarnetes.etcd.server.program;
 
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.etcd.server.boot.DataDirectory;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig.AutoCompaction;
@@ -18,10 +19,8 @@ import io.jarnetes.etcd.server.config.UrlFlag;
 import io.jarnetes.text.GoDuration;
 import io.jarnetes.text.GoStrconv;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,6 +50,22 @@ final class ConfigFromFlags {
      * @throws BootException for values that upstream also refuses
      */
     EtcdConfig config() {
+        EtcdConfig config = fromFlags();
+        String domain = f.discoverySrv.get();
+        if (domain.isEmpty() || DataDirectory.isInitialized(config)) {
+            return config;
+        }
+        var members =
+                extras.membersInDns(
+                        domain,
+                        f.discoverySrvName.get(),
+                        config.name(),
+                        config.urls().advertisePeer(),
+                        log);
+        return config.withCluster(cluster(members));
+    }
+
+    private EtcdConfig fromFlags() {
         EtcdLog.check(f.logs);
         f.renamed().forEach(RenamedFlag::requireOneName);
         f.refuseLacking();
@@ -59,28 +74,14 @@ final class ConfigFromFlags {
         requireMode(f.compactionMode.get());
         String name = f.name.get();
         String dataDir = f.dataDir.get().isEmpty() ? name + ".etcd" : f.dataDir.get();
-        List<URI> advertisePeer =
-                UrlFlag.requireNetwork(f.advertisePeer.name(), UrlFlag.urls(f.advertisePeer.get()));
-        UrlFlag.requireNetwork(f.listenPeer.name(), UrlFlag.urls(f.listenPeer.get()));
-        List<URI> listenClient = listened(f.listenClient);
-        if (!f.fromFile && f.listenClient.changed() && !f.advertiseClient.changed()) {
-            throw new BootException(
-                    "--advertise-client-urls is required when --listen-client-urls is set"
-                            + " explicitly");
-        }
+        EtcdConfig.Urls urls = urls();
         TlsFromFlags tls = new TlsFromFlags(f.tls);
         return new EtcdConfig(
                 name,
                 Path.of(dataDir),
                 Flag.path(f.walDir),
-                new EtcdConfig.Urls(
-                        listened(f.listenPeer),
-                        listenClient,
-                        listened(f.listenMetrics),
-                        listened(f.listenClientHttp),
-                        advertisePeer,
-                        UrlFlag.urls(f.advertiseClient.get())),
-                cluster(name, Path.of(dataDir), advertisePeer),
+                urls,
+                cluster(named(name, urls.advertisePeer())),
                 timing(),
                 storage(),
                 new EtcdConfig.Limits(
@@ -95,7 +96,45 @@ final class ConfigFromFlags {
                 options(features));
     }
 
+    private EtcdConfig.Urls urls() {
+        List<URI> advertisePeer =
+                UrlFlag.requireNetwork(f.advertisePeer.name(), advertised(f.advertisePeer));
+        List<URI> listenPeer = UrlFlag.requireNetwork(f.listenPeer.name(), listened(f.listenPeer));
+        List<URI> listenClient = listened(f.listenClient);
+        if (!f.fromFile && f.listenClient.changed() && !f.advertiseClient.changed()) {
+            throw new BootException(
+                    "--advertise-client-urls is required when --listen-client-urls is set explicitly");
+        }
+        List<URI> listenHttp = listened(f.listenClientHttp);
+        for (URI url : listenHttp) {
+            if (listenClient.stream()
+                    .map(URI::getSchemeSpecificPart)
+                    .anyMatch(url.getSchemeSpecificPart()::equals)) {
+                throw new BootException(
+                        "cannot bind both --listen-client-urls and --listen-client-http-urls on the same url "
+                                + url);
+            }
+        }
+        return new EtcdConfig.Urls(
+                listenPeer,
+                listenClient,
+                listened(f.listenMetrics),
+                listenHttp,
+                advertisePeer,
+                advertised(f.advertiseClient));
+    }
+
+    private static List<URI> advertised(Flag<String> flag) {
+        return UrlFlag.requireHosts(flag.name(), UrlFlag.urls(flag.get()));
+    }
+
     private MemberOptions options(Set<Feature> features) {
+        if (!f.fromFile
+                && f.tls.selfSignedYears.get() == 0
+                && (f.tls.autoTls.get() || f.tls.peerAutoTls.get())) {
+            throw new BootException(
+                    "selfSignedCertValidity is invalid,it should be greater than 0");
+        }
         if (f.checks.compactHash.get().toNanos() <= 0) {
             throw new BootException(
                     "--compact-hash-check-time must be >0 (set to "
@@ -113,7 +152,7 @@ final class ConfigFromFlags {
                 features,
                 v2(),
                 f.socketReusePort.get(),
-                f.warningUnary.get(),
+                unlessZero(f.warningUnary),
                 // A configuration file may have 0 here, which means the default.
                 Duration.ofDays(DAYS_A_YEAR * Math.max(1, f.tls.selfSignedYears.get())));
     }
@@ -122,6 +161,9 @@ final class ConfigFromFlags {
         String stage = f.v2Deprecation.get();
         boolean refused = !stage.isEmpty() && !stage.equals("not-yet");
         if (!f.enableV2.get()) {
+            if (stage.equals("write-only-skip-check")) {
+                return V2Api.UNCHECKED;
+            }
             return refused ? V2Api.REFUSED : V2Api.KEPT;
         }
         if (compatibility() != Compatibility.V3_5) {
@@ -155,12 +197,11 @@ final class ConfigFromFlags {
         return urls;
     }
 
-    private EtcdConfig.Cluster cluster(String name, Path dataDir, List<URI> advertisePeer) {
-        Map<String, List<String>> initial = new LinkedHashMap<>();
+    /** The members that the flags name; only this one if the others are to be discovered. */
+    private Map<String, List<String>> named(String name, List<URI> advertisePeer) {
         String text = f.initialCluster.get();
         String domain = f.discoverySrv.get();
-        boolean existing = f.initialClusterState.get().equals("existing");
-        f.discovery.check(existing);
+        f.discovery.check(joins());
         int named = (domain.isEmpty() ? 0 : 1) + (text.isEmpty() ? 0 : 1);
         if (named + f.discovery.ways() > 1) {
             throw new BootException(
@@ -168,18 +209,19 @@ final class ConfigFromFlags {
                             + " \"initial-cluster\", \"discovery\", \"discovery-endpoints\" or"
                             + " \"discovery-srv\"");
         }
-        if (!domain.isEmpty() && !Files.exists(dataDir.resolve("member"))) {
-            initial.putAll(
-                    extras.membersInDns(
-                            domain, f.discoverySrvName.get(), name, advertisePeer, log));
-        } else if (text.isEmpty()) {
-            initial.put(name, advertisePeer.stream().map(URI::toString).toList());
-        } else {
-            initial.putAll(InitialClusterFlag.parse(text));
-        }
+        return text.isEmpty()
+                ? Map.of(name, advertisePeer.stream().map(URI::toString).toList())
+                : InitialClusterFlag.parse(text);
+    }
+
+    private boolean joins() {
+        return f.initialClusterState.get().equals("existing");
+    }
+
+    private EtcdConfig.Cluster cluster(Map<String, List<String>> initial) {
         return new EtcdConfig.Cluster(
                 initial,
-                existing,
+                joins(),
                 f.discovery.isGiven() ? f.discovery.clusterToken() : f.initialClusterToken.get(),
                 f.strictReconfig.get(),
                 f.forceNewCluster.get(),
@@ -187,17 +229,9 @@ final class ConfigFromFlags {
     }
 
     private EtcdConfig.Timing timing() {
-        int heartbeat = f.heartbeat.get();
-        int election = f.election.get();
-        if (heartbeat <= 0 || election <= 0) {
-            throw new BootException(
-                    "--heartbeat-interval and --election-timeout must be >0 (set to "
-                            + heartbeat
-                            + "ms and "
-                            + election
-                            + "ms)");
-        }
-        if (LEAST_ELECTION_HEARTBEATS * heartbeat > election) {
+        int heartbeat = millis(f.heartbeat);
+        int election = millis(f.election);
+        if ((long) LEAST_ELECTION_HEARTBEATS * heartbeat > election) {
             throw new BootException(
                     "--election-timeout["
                             + election
@@ -216,23 +250,44 @@ final class ConfigFromFlags {
                 Duration.ofMillis(heartbeat),
                 Duration.ofMillis(election),
                 f.preVote.get(),
-                f.watchProgress.get(),
+                unlessZero(f.watchProgress),
                 f.warningApply.get());
+    }
+
+    private static int millis(Flag<Integer> flag) {
+        if (flag.get() <= 0) {
+            throw new BootException(
+                    "--%s must be >0 (set to %dms)".formatted(flag.name(), flag.get()));
+        }
+        return flag.get();
+    }
+
+    /** For the flags at which upstream takes zero for the default. */
+    private static <T> T unlessZero(T given, Flag<T> flag) {
+        boolean zero =
+                given instanceof Number number
+                        ? number.longValue() == 0
+                        : given.equals(Duration.ZERO);
+        return zero ? flag.defaultValue() : given;
+    }
+
+    private static <T> T unlessZero(RenamedFlag<T> flag) {
+        return unlessZero(flag.get(), flag.now());
     }
 
     private EtcdConfig.Storage storage() {
         Duration interval = f.batchInterval.get();
         return new EtcdConfig.Storage(
-                f.snapshotCount.get(),
-                f.catchUp.get(),
+                unlessZero(f.snapshotCount.get(), f.snapshotCount),
+                unlessZero(f.catchUp),
                 count(f.maxSnapshots),
                 count(f.maxWals),
                 f.quota.get(),
                 autoCompaction(),
                 interval.isZero() ? Duration.ofMillis(100) : interval,
                 f.batchLimit.get() == 0 ? 10_000 : f.batchLimit.get(),
-                f.compactionBatch.get(),
-                f.compactionSleep.get(),
+                unlessZero(f.compactionBatch),
+                unlessZero(f.compactionSleep),
                 f.unsafeNoFsync.get());
     }
 
@@ -242,19 +297,17 @@ final class ConfigFromFlags {
 
     private @Nullable AutoCompaction autoCompaction() {
         String retention = f.compactionRetention.get();
-        if (retention.equals("0") || retention.isEmpty()) {
+        if (retention.isEmpty()) {
             return null;
         }
-        return switch (f.compactionMode.get()) {
-            case "revision" -> new AutoCompaction.Revisions(number(retention));
-            case "periodic", "" ->
-                    new AutoCompaction.Periodic(
-                            // A number without a unit means hours.
-                            retention.chars().allMatch(Character::isDigit)
-                                    ? Duration.ofHours(number(retention))
-                                    : duration(retention));
-            default -> throw new IllegalStateException("a mode that was let through");
-        };
+        boolean plain = retention.matches("\\+?\\d+");
+        if (f.compactionMode.get().equals("revision")) {
+            long revisions = plain ? number(retention) : duration(retention).toNanos();
+            return revisions > 0 ? new AutoCompaction.Revisions(revisions) : null;
+        }
+        // A number without a unit means hours.
+        Duration time = plain ? Duration.ofHours(number(retention)) : duration(retention);
+        return time.isPositive() ? new AutoCompaction.Periodic(time) : null;
     }
 
     private static void requireMode(String mode) {

@@ -221,8 +221,7 @@ final class EtcdFlags {
             flags.string(
                     "v2-deprecation",
                     "",
-                    "With --cluster-compatibility=3.5, 'write-only' refuses to start with API v2"
-                            + " keys.",
+                    "With --cluster-compatibility=3.5, 'write-only' refuses to start with API v2 keys, as newer versions do unless this is 'write-only-skip-check'.",
                     EtcdFlags::checkV2Deprecation);
 
     // Clients
@@ -345,6 +344,27 @@ final class EtcdFlags {
                     FlagException.Kind.BAD_VALUE,
                     "invalid value \"%s\" for flag -%s: %s"
                             .formatted(gates, FeatureGates.FLAG, newer));
+        }
+    }
+
+    /**
+     * @throws FlagException for a negative value of a flag that has no sign in upstream
+     */
+    void requireUnsigned() throws FlagException {
+        for (Flag<? extends Number> flag :
+                List.of(
+                        heartbeat,
+                        election,
+                        bcryptCost,
+                        authTokenTtl,
+                        maxTxnOps,
+                        maxRequestBytes)) {
+            if (flag.get().longValue() < 0) {
+                throw new FlagException(
+                        FlagException.Kind.BAD_VALUE,
+                        "invalid value \"%s\" for flag -%s: parse error"
+                                .formatted(flag.get(), flag.name()));
+            }
         }
     }
 

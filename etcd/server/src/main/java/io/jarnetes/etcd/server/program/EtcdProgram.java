@@ -13,6 +13,7 @@ import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.server.member.RemovedException;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
+import io.jarnetes.etcd.storage.disk.DiskException;
 import io.jarnetes.text.flags.FlagException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -74,6 +75,7 @@ public final class EtcdProgram implements Program {
         try {
             flags.flags.parse(invocation.args());
             flags.requireKnown();
+            flags.requireUnsigned();
         } catch (FlagException e) {
             invocation.err().println(e.getMessage());
             invocation.err().println("Usage: etcd [flags]; etcd --help lists them.");
@@ -133,11 +135,12 @@ public final class EtcdProgram implements Program {
                 return 2;
             }
             config = new ConfigFromFlags(flags, extras, early).config();
-        } catch (BootException e) {
+        } catch (BootException | DiskException e) {
             early.log(Log.Level.FATAL, "failed to verify flags", "error", e);
             return 1;
         }
         try (EtcdLog log = EtcdLog.open(flags.logs, invocation)) {
+            new StartLog(flags, config, log.log()).write();
             return serve(new Start(config, flags.discovery.service(), log.log()), invocation);
         }
     }
@@ -191,18 +194,8 @@ public final class EtcdProgram implements Program {
         // would remember the first failure for ten seconds. It reads this property only once, at
         // the first look-up.
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
-        EtcdConfig config = start.config();
         Log log = start.log();
-        log.info(
-                "starting an etcd server",
-                "etcd-version",
-                config.compatibility().version(),
-                "java-version",
-                System.getProperty("java.version"),
-                "name",
-                config.name(),
-                "data-dir",
-                config.dataDir());
+
         EtcdRuntime runtime = shared == null ? EtcdRuntime.create(LOOP_THREADS) : shared;
         CompletableFuture<EtcdServer> starting = starting(start, runtime, invocation);
         try {

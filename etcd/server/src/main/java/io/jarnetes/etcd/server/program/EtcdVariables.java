@@ -22,7 +22,7 @@ final class EtcdVariables {
      * Names of variables whose values must not be logged: some container images keep passwords in
      * variables that etcd itself doesn't use, such as ETCD_ROOT_PASSWORD.
      */
-    private static final Pattern SECRET = Pattern.compile("PASSWORD|SECRET|PRIVATE");
+    private static final Pattern SECRET = Pattern.compile("PASSWORD|SECRET|PRIVATE|DISCOVERY_USER");
 
     private EtcdVariables() {}
 

@@ -20,6 +20,7 @@ public final class BackgroundTasks implements MemberEvents, AutoCloseable {
 
     private final EtcdMember member;
     private final Versions versions;
+    private final StorageVersion storageVersion;
     private final AutoCompactor compactor;
     private final CorruptionChecker checker;
     private final ServerTime time;
@@ -37,6 +38,7 @@ public final class BackgroundTasks implements MemberEvents, AutoCloseable {
             Log log) {
         this.member = member;
         this.versions = versions;
+        this.storageVersion = new StorageVersion(member, log);
         this.compactor = compactor;
         this.checker = checker;
         this.time = time;
@@ -51,6 +53,7 @@ public final class BackgroundTasks implements MemberEvents, AutoCloseable {
         following = time.follow(timers.unlessClosed("leases", expiry::checkLeases));
         timers.inRhythm("keys of API v2", V2_EXPIRY_PERIOD_MILLIS, expiry::checkV2Keys);
         timers.inRhythm("versions", VERSION_CHECK_PERIOD_MILLIS, versions::check);
+        timers.inRhythm("storage version", VERSION_CHECK_PERIOD_MILLIS, storageVersion::check);
         // Installing a snapshot applies no entries, but can leave watchers behind.
         timers.inRhythm("watchers", WATCHER_SYNC_PERIOD_MILLIS, watchers::check);
         compactor
@@ -105,6 +108,7 @@ public final class BackgroundTasks implements MemberEvents, AutoCloseable {
     @Override
     public void applied() {
         watchers.checkSoon();
+        storageVersion.checkIfChanged();
     }
 
     /** Serves the new watcher at once, without waiting for the next round. */

@@ -4,6 +4,7 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseRevokeRequest;
 import io.jarnetes.etcd.server.member.EtcdMember;
+import io.jarnetes.etcd.server.member.RaftStatus;
 import io.jarnetes.etcd.storage.lease.Lessor;
 import io.jarnetes.etcd.storage.v2store.V2Store;
 import java.time.Instant;
@@ -24,31 +25,48 @@ final class Expiry {
 
     /** Revokes expired leases, and records the remaining time of those that are due. */
     void checkLeases() {
-        if (!member.isLeader()) {
+        RaftStatus before = member.raft();
+        if (before.lead() != member.memberId()) {
             return;
         }
         Lessor lessor = member.stores().lessor();
-        for (long id : lessor.expired(MAX_REVOKES)) {
-            member.proposeAsRoot(
-                            InternalRaftRequest.newBuilder()
-                                    .setLeaseRevoke(LeaseRevokeRequest.newBuilder().setID(id)))
-                    .whenComplete((done, failure) -> {
-                        if (failure == null) {
-                            member.metrics().leaseExpired.inc();
-                        } else {
-                            log.warn(
-                                    "failed to revoke lease",
-                                    "lease-id",
-                                    String.format("%016x", id),
-                                    "error",
-                                    failure);
-                        }
-                    });
-        }
+        List<Long> expired = lessor.expired(MAX_REVOKES);
         List<Lessor.Checkpoint> due = lessor.dueCheckpoints(MAX_CHECKPOINTS);
-        if (!due.isEmpty()) {
-            Leases.checkpoint(member, due);
+        if (expired.isEmpty() && due.isEmpty()) {
+            return;
         }
+        // After a pause this member may only believe that it leads. Raft would pass its proposals
+        // on to the new leader, at which the leases have been renewed meanwhile.
+        member.supervisor()
+                .watch(
+                        member.linearizable()
+                                .thenRun(() -> {
+                                    if (member.isLeader()
+                                            && member.raft().term() == before.term()) {
+                                        expired.forEach(this::revoke);
+                                        if (!due.isEmpty()) {
+                                            Leases.checkpoint(member, due);
+                                        }
+                                    }
+                                }));
+    }
+
+    private void revoke(long id) {
+        member.proposeAsRoot(
+                        InternalRaftRequest.newBuilder()
+                                .setLeaseRevoke(LeaseRevokeRequest.newBuilder().setID(id)))
+                .whenComplete((done, failure) -> {
+                    if (failure == null) {
+                        member.metrics().leaseExpired.inc();
+                    } else {
+                        log.warn(
+                                "failed to revoke lease",
+                                "lease-id",
+                                String.format("%016x", id),
+                                "error",
+                                failure);
+                    }
+                });
     }
 
     void checkV2Keys() {

@@ -62,6 +62,9 @@ public final class Leases {
      * Renews a lease. If it has already expired, waits until it is revoked or the leader changes.
      */
     private CompletableFuture<Long> renewOrWait(long id) {
+        if (!member.isLeader()) {
+            throw ServerError.LEADER_CHANGED.exception();
+        }
         Lessor lessor = member.stores().lessor();
         if (lessor.renewNeedsCheckpoint(id)) {
             // Otherwise the next leader would use the remaining time from the last checkpoint.
@@ -152,7 +155,7 @@ public final class Leases {
         if (leader == null || leader.peerUrls().isEmpty()) {
             return CompletableFuture.failedFuture(ServerError.NO_LEADER.exception());
         }
-        return peers.post(leader.peerUrls().getFirst(), path, body)
+        return peers.askAboutLease(leader, path, body)
                 .thenApply(answer -> {
                     if (answer.status() == NOT_FOUND) {
                         throw ServerError.LEASE_NOT_FOUND.exception();

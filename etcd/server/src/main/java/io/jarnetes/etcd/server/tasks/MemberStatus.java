@@ -9,11 +9,8 @@ import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.member.RaftStatus;
 import io.jarnetes.etcd.storage.alarm.AlarmStore.Alarm;
 import io.jarnetes.etcd.storage.alarm.AlarmStore.AlarmType;
-import io.jarnetes.etcd.storage.backend.Bucket;
-import io.jarnetes.etcd.storage.backend.Meta;
-import java.nio.charset.StandardCharsets;
 
-/** Builds the response of Maintenance.Status, and other reports about the member. */
+/** Builds the response of Maintenance.Status. */
 public final class MemberStatus {
     private MemberStatus() {}
 
@@ -54,20 +51,12 @@ public final class MemberStatus {
     private static StatusResponse since36(EtcdMember member, StatusResponse.Builder response) {
         var downgrade = member.stores().cluster().downgradeInfo();
         long quota = member.config().storage().quotaBytes();
-        String stored = storageVersion(member);
-        // A database without a version but with a term was written by 3.5.
-        return response.setStorageVersion(stored.isEmpty() ? "3.5.0" : stored)
+        return response.setStorageVersion(member.stores().storageVersion())
                 .setDbSizeQuota(quota == 0 ? Quota.DEFAULT_BYTES : quota)
                 .setDowngradeInfo(
                         DowngradeInfo.newBuilder()
                                 .setEnabled(downgrade.enabled())
                                 .setTargetVersion(downgrade.targetVersion()))
                 .build();
-    }
-
-    /** The storage version in the database; empty before 3.6. */
-    public static String storageVersion(EtcdMember member) {
-        byte[] version = member.stores().backend().get(Bucket.META, Meta.key(Meta.STORAGE_VERSION));
-        return version == null ? "" : new String(version, StandardCharsets.US_ASCII);
     }
 }

@@ -1,23 +1,29 @@
 package io.jarnetes.etcd.server.tasks;
 
 import io.jarnetes.etcd.raft.message.Ids;
+import io.jarnetes.etcd.server.apply.ServerError;
 import io.jarnetes.etcd.server.boot.RemoteCluster;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
+import io.jarnetes.etcd.server.peer.PeerErrors;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.membership.MemberJson;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -30,6 +36,10 @@ public final class PeerClient implements RemoteCluster {
 
     private final PeerHttpClient http;
     private final JsonMapper json = JsonMapper.builder().build();
+    private final Map<String, RequestLane> lanes = new ConcurrentHashMap<>();
+
+    /** The URL at which each member answered last. */
+    private final Map<Long, String> working = new ConcurrentHashMap<>();
 
     public PeerClient(PeerHttpClient http) {
         this.http = http;
@@ -39,37 +49,74 @@ public final class PeerClient implements RemoteCluster {
         return http.request("GET", URI.create(url + path), Map.of(), new byte[0], TIMEOUT_MILLIS);
     }
 
-    CompletableFuture<PeerHttpClient.Response> post(String url, String path, byte[] body) {
-        return http.request(
-                "POST",
-                URI.create(url + path),
-                Map.of("Content-Type", "application/protobuf"),
-                body,
-                TIMEOUT_MILLIS);
+    /**
+     * Tries a member's URLs until one gives a response, beginning with the one that gave the last.
+     */
+    private CompletableFuture<PeerHttpClient.Response> atAnyUrl(
+            Member member, Function<String, CompletableFuture<PeerHttpClient.Response>> request) {
+        List<String> urls = new ArrayList<>(member.peerUrls());
+        Collections.rotate(urls, -Math.max(0, urls.indexOf(working.get(member.id()))));
+        CompletableFuture<PeerHttpClient.Response> answer =
+                CompletableFuture.failedFuture(ServerError.BAD_MEMBER_URLS.exception());
+        for (String url : urls) {
+            answer =
+                    answer.exceptionallyCompose(failure ->
+                            request.apply(url)
+                                    .thenApply(response -> {
+                                        working.put(member.id(), url);
+                                        return response;
+                                    }));
+        }
+        return answer;
+    }
+
+    CompletableFuture<PeerHttpClient.Response> post(
+            Member member, String path, Map<String, String> headers) {
+        return atAnyUrl(
+                member,
+                url ->
+                        http.request(
+                                "POST",
+                                URI.create(url + path),
+                                headers,
+                                new byte[0],
+                                TIMEOUT_MILLIS));
+    }
+
+    /**
+     * These requests come in thousands, and repeating one does no harm, so they share connections.
+     */
+    CompletableFuture<PeerHttpClient.Response> askAboutLease(
+            Member leader, String path, byte[] body) {
+        return atAnyUrl(
+                leader,
+                url -> {
+                    URI target = URI.create(url + path);
+                    return lanes.computeIfAbsent(url, u -> new RequestLane())
+                            .send(() -> http.postRepeatable(target, body, TIMEOUT_MILLIS));
+                });
     }
 
     /** Asks a member for its versions at each of its URLs; null if none answers. */
     CompletableFuture<@Nullable Versions> version(Member member) {
-        return version(member.peerUrls(), 0);
+        return atAnyUrl(member, url -> get(url, "/version"))
+                .handle((answer, failure) -> failure == null ? parseVersions(answer) : null);
     }
 
-    private CompletableFuture<@Nullable Versions> version(List<String> urls, int from) {
-        if (from >= urls.size()) {
-            return CompletableFuture.completedFuture(null);
+    /** The JSON of a good answer; otherwise a missing node, since anything may listen at a URL. */
+    private JsonNode tree(PeerHttpClient.Response answer) {
+        try {
+            return answer.status() == OK ? json.readTree(answer.body()) : json.missingNode();
+        } catch (JacksonException e) {
+            return json.missingNode();
         }
-        return get(urls.get(from), "/version")
-                .handle((answer, failure) -> failure == null ? parseVersions(answer) : null)
-                .thenCompose(found ->
-                        found != null
-                                ? CompletableFuture.<@Nullable Versions>completedFuture(found)
-                                : version(urls, from + 1));
     }
 
     private @Nullable Versions parseVersions(PeerHttpClient.Response answer) {
-        if (answer.status() != OK) {
+        JsonNode tree = tree(answer);
+        if (!tree.isObject()) {
             return null;
         }
-        JsonNode tree = json.readTree(answer.body());
         return new Versions(
                 tree.path("etcdcluster").asString(""), tree.path("etcdserver").asString(""));
     }
@@ -91,19 +138,26 @@ public final class PeerClient implements RemoteCluster {
         byte[] body = ("{\"revision\":" + revision + "}").getBytes(StandardCharsets.UTF_8);
         Map<String, String> headers =
                 Map.of("Content-Type", "application/json", "X-Etcd-Cluster-ID", Ids.hex(clusterId));
-        URI url = URI.create(member.peerUrls().getFirst() + "/members/hashkv");
-        return http.request("GET", url, headers, body, TIMEOUT_MILLIS)
+        return atAnyUrl(
+                        member,
+                        url ->
+                                http.request(
+                                        "GET",
+                                        URI.create(url + "/members/hashkv"),
+                                        headers,
+                                        body,
+                                        TIMEOUT_MILLIS))
                 .handle((answer, failure) ->
                         failure == null
                                 ? hash(member.id(), answer)
-                                : new PeerHash(member.id(), 0, 0, 0, failure.toString()));
+                                : new PeerHash(member.id(), 0, 0, 0, PeerErrors.text(failure)));
     }
 
     private PeerHash hash(long id, PeerHttpClient.Response answer) {
-        if (answer.status() != OK) {
+        JsonNode tree = tree(answer);
+        if (!tree.isObject()) {
             return new PeerHash(id, 0, 0, 0, answer.text().strip());
         }
-        JsonNode tree = json.readTree(answer.body());
         return new PeerHash(
                 id,
                 tree.path("header").path("revision").asLong(0),
@@ -120,7 +174,7 @@ public final class PeerClient implements RemoteCluster {
                 peerUrls.stream().map(url -> get(url, "/members")).toList();
         for (var answer : answers) {
             PeerHttpClient.Response response = await(answer);
-            if (response != null && response.status() == OK) {
+            if (response != null && tree(response).isArray()) {
                 return found(response);
             }
         }
@@ -141,7 +195,7 @@ public final class PeerClient implements RemoteCluster {
                                     new byte[0],
                                     JOIN_TIMEOUT_MILLIS)
                             .whenComplete((response, failure) -> {
-                                if (failure == null && response.status() == OK) {
+                                if (failure == null && tree(response).isArray()) {
                                     first.complete(response);
                                 } else if (timedOut(failure)) {
                                     late.add(url);
@@ -169,7 +223,7 @@ public final class PeerClient implements RemoteCluster {
     private Found found(PeerHttpClient.Response response) {
         String id = response.headers().get("X-Etcd-Cluster-ID", "0");
         List<Member> members = new ArrayList<>();
-        for (JsonNode node : json.readTree(response.body())) {
+        for (JsonNode node : tree(response)) {
             members.add(MemberJson.decode(node.toString().getBytes(StandardCharsets.UTF_8)));
         }
         return new Found(Long.parseUnsignedLong(id, 16), members);
@@ -186,6 +240,17 @@ public final class PeerClient implements RemoteCluster {
             }
         }
         return versions;
+    }
+
+    @Override
+    public boolean isDowngrading(List<String> peerUrls) {
+        for (String url : peerUrls) {
+            PeerHttpClient.Response response = await(get(url, "/downgrade/enabled"));
+            if (response != null && response.status() == OK) {
+                return Boolean.parseBoolean(response.text());
+            }
+        }
+        return false;
     }
 
     private static <T> @Nullable T await(CompletableFuture<T> future) {

@@ -3,6 +3,7 @@ package io.jarnetes.etcd.server.tasks;
 import io.jarnetes.etcd.raft.Status;
 import io.jarnetes.etcd.raft.message.ConfChangeType;
 import io.jarnetes.etcd.server.apply.ServerError;
+import io.jarnetes.etcd.server.member.Caller;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
 import io.jarnetes.etcd.server.peer.Transport;
@@ -107,8 +108,8 @@ public final class Reconfiguration {
     }
 
     /** Gives a learner its vote; only the leader knows whether it is ready. */
-    public CompletableFuture<Void> promote(long id) {
-        return member.isLeader() ? promoteHere(id) : promoteAtLeader(id);
+    public CompletableFuture<Void> promote(long id, Caller caller) {
+        return member.isLeader() ? promoteHere(id) : promoteAtLeader(id, caller);
     }
 
     public CompletableFuture<Void> promoteHere(long id) {
@@ -155,36 +156,35 @@ public final class Reconfiguration {
      * Tries the leader's URLs in turn, and repeats that while the leader is unknown or doesn't
      * answer.
      */
-    private CompletableFuture<Void> promoteAtLeader(long id) {
+    private CompletableFuture<Void> promoteAtLeader(long id, Caller caller) {
         CompletableFuture<Void> promoted = new CompletableFuture<>();
         long timeoutNanos = member.config().timing().request().toNanos();
-        promoteAtLeader(id, 0, System.nanoTime() + timeoutNanos, promoted);
+        promoteAtLeader(id, caller, System.nanoTime() + timeoutNanos, promoted);
         // The response contains the membership as this member knows it, so wait until that includes
         // the change.
         return promoted.thenCompose(v -> member.linearizable());
     }
 
     private void promoteAtLeader(
-            long id, int attempt, long deadlineNanos, CompletableFuture<Void> promoted) {
+            long id, Caller caller, long deadlineNanos, CompletableFuture<Void> promoted) {
         Member leader = cluster().member(member.raft().lead());
-        List<String> urls = leader == null ? List.of() : leader.peerUrls();
-        if (urls.isEmpty()) {
-            promoteLater(id, attempt, deadlineNanos, promoted);
+        if (leader == null) {
+            promoteLater(id, caller, deadlineNanos, promoted);
             return;
         }
         peers.post(
-                        urls.get(attempt % urls.size()),
+                        leader,
                         PROMOTE_PATH + Long.toUnsignedString(id),
-                        new byte[0])
+                        ForwardedCaller.headers(caller))
                 .whenComplete((answer, failure) -> {
                     if (answer == null || !isFinal(answer, promoted)) {
-                        promoteLater(id, attempt, deadlineNanos, promoted);
+                        promoteLater(id, caller, deadlineNanos, promoted);
                     }
                 });
     }
 
     private void promoteLater(
-            long id, int attempt, long deadlineNanos, CompletableFuture<Void> promoted) {
+            long id, Caller caller, long deadlineNanos, CompletableFuture<Void> promoted) {
         try {
             if (System.nanoTime() - deadlineNanos > 0) {
                 boolean leaderless = member.raft().lead() == 0;
@@ -194,7 +194,7 @@ public final class Reconfiguration {
                 member.runtime()
                         .loops()
                         .schedule(
-                                () -> promoteAtLeader(id, attempt + 1, deadlineNanos, promoted),
+                                () -> promoteAtLeader(id, caller, deadlineNanos, promoted),
                                 PROMOTE_RETRY_MILLIS,
                                 TimeUnit.MILLISECONDS);
             }

@@ -3,24 +3,21 @@ package io.jarnetes.etcd.server.tasks;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
 import io.jarnetes.etcd.proto.membershippb.ClusterVersionSetRequest;
-import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
-import io.jarnetes.etcd.server.config.VersionNumbers;
 import io.jarnetes.etcd.server.member.EtcdMember;
-import io.jarnetes.etcd.storage.backend.Bucket;
-import io.jarnetes.etcd.storage.backend.Meta;
 import io.jarnetes.etcd.storage.membership.DowngradeInfo;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.membership.RaftCluster;
-import java.nio.charset.StandardCharsets;
+import io.jarnetes.etcd.storage.membership.VersionNumbers;
 import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the cluster's version and that of the database up to date. The leader sets the cluster's
- * version to the lowest one that all members have, or to the target of a downgrade. Each member
- * updates its own database.
+ * Keeps the cluster's version up to date. The leader sets it to the lowest one that all members
+ * have, or to the target of a downgrade, and ends a downgrade when all members run that target.
  */
 public final class Versions {
     /** The cluster's version until all members have reported theirs. */
@@ -46,7 +43,6 @@ public final class Versions {
      * running.
      */
     void check() {
-        updateStorageVersion();
         if (!member.isLeader() || !running.compareAndSet(false, true)) {
             return;
         }
@@ -54,7 +50,7 @@ public final class Versions {
         member.supervisor()
                 .watch(
                         CompletableFuture.completedFuture(this)
-                                .thenCompose(Versions::membersLeast)
+                                .thenCompose(Versions::memberVersions)
                                 .thenCompose(this::decide)
                                 .whenComplete((done, failure) -> {
                                     running.set(false);
@@ -67,24 +63,15 @@ public final class Versions {
                                 }));
     }
 
-    /** The least server version of all members; null while one of them does not answer. */
-    private CompletableFuture<@Nullable String> membersLeast() {
+    /** The minor versions that members run; empty while one of them does not answer. */
+    private CompletableFuture<SortedSet<Integer>> memberVersions() {
         List<CompletableFuture<String>> answers =
                 cluster().members().stream().map(this::serverVersion).toList();
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
                 .thenApply(v -> {
-                    @Nullable String least = null;
-                    for (CompletableFuture<String> answer : answers) {
-                        String version = answer.join();
-                        if (version.isEmpty()) {
-                            return null;
-                        }
-                        if (least == null
-                                || VersionNumbers.minor(version) < VersionNumbers.minor(least)) {
-                            least = version;
-                        }
-                    }
-                    return least;
+                    SortedSet<Integer> minors = new TreeSet<>();
+                    answers.forEach(answer -> minors.add(VersionNumbers.minor(answer.join())));
+                    return minors.contains(-1) ? new TreeSet<>() : minors;
                 });
     }
 
@@ -95,9 +82,9 @@ public final class Versions {
         return peers.version(other).thenApply(v -> v == null ? "" : v.server());
     }
 
-    private CompletableFuture<Void> decide(@Nullable String least) {
+    private CompletableFuture<Void> decide(SortedSet<Integer> running) {
         String now = cluster().version();
-        String minimum = least == null ? null : "3." + VersionNumbers.minor(least) + ".0";
+        String minimum = running.isEmpty() ? null : "3." + running.first() + ".0";
         DowngradeInfo downgrade = cluster().downgradeInfo();
         if (now == null) {
             return set(minimum == null ? LEAST : minimum);
@@ -106,20 +93,21 @@ public final class Versions {
             return CompletableFuture.completedFuture(null);
         }
         if (downgrade.enabled()) {
-            return downgrade(now, minimum, downgrade.targetVersion());
+            return downgrade(now, running, downgrade.targetVersion());
         }
         return VersionNumbers.minor(now) < VersionNumbers.minor(minimum)
                 ? set(minimum)
                 : CompletableFuture.completedFuture(null);
     }
 
-    private CompletableFuture<Void> downgrade(String now, String minimum, String target) {
+    private CompletableFuture<Void> downgrade(
+            String now, SortedSet<Integer> running, String target) {
         if (!target.equals(now)) {
             return VersionNumbers.minor(now) == VersionNumbers.minor(target) + 1
                     ? set(target)
                     : CompletableFuture.completedFuture(null);
         }
-        if (minimum.equals(target)) {
+        if (running.equals(Set.of(VersionNumbers.minor(target)))) {
             log.info("the cluster has been downgraded", "cluster-version", target);
             return new Downgrades(member).set(false, "");
         }
@@ -131,33 +119,10 @@ public final class Versions {
                         InternalRaftRequest.newBuilder()
                                 .setClusterVersionSet(
                                         ClusterVersionSetRequest.newBuilder().setVer(version)))
-                .thenAccept(done -> updateStorageVersion());
-    }
-
-    /** Stores the cluster's version in the database, as members do from 3.6 on. */
-    private void updateStorageVersion() {
-        String version = cluster().version();
-        if (member.config().compatibility() == Compatibility.V3_5
-                || version == null
-                || VersionNumbers.minor(version) < 5
-                || MemberStatus.storageVersion(member).equals(stored(version))) {
-            return;
-        }
-        member.onApply(stores -> {
-            byte[] key = Meta.key(Meta.STORAGE_VERSION);
-            if (stored(version).isEmpty()) {
-                stores.backend().delete(Bucket.META, key);
-            } else {
-                stores.backend().put(Bucket.META, key, version.getBytes(StandardCharsets.US_ASCII));
-            }
-            return version;
-        });
-    }
-
-    /**
-     * The storage version for a cluster version; empty for 3.5, whose databases have no such field.
-     */
-    private static String stored(String clusterVersion) {
-        return VersionNumbers.minor(clusterVersion) >= 6 ? clusterVersion : "";
+                .thenAccept(done ->
+                        log.info(
+                                "cluster version is updated",
+                                "cluster-version",
+                                "3." + VersionNumbers.minor(version)));
     }
 }

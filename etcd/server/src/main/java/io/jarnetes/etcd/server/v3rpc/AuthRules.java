@@ -10,7 +10,7 @@ import io.jarnetes.etcd.storage.auth.AuthStore;
  * Checks permissions for calls that don't become entries of the log, for which the applier would
  * check them.
  */
-final class AuthRules {
+public final class AuthRules {
     private AuthRules() {}
 
     /** Refuses anonymous callers if authentication is on. */
@@ -21,7 +21,7 @@ final class AuthRules {
     }
 
     /** Refuses all callers except root if authentication is on. */
-    static void requireAdmin(EtcdMember member, Caller caller) {
+    public static void requireAdmin(EtcdMember member, Caller caller) {
         AuthStore auth = member.stores().auth();
         if (auth.isAuthEnabled()) {
             AuthInfo who = member.authInfo(caller);

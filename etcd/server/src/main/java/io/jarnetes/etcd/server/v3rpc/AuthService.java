@@ -1,6 +1,7 @@
 package io.jarnetes.etcd.server.v3rpc;
 
 import com.google.protobuf.Message;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthDisableRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthDisableResponse;
@@ -41,7 +42,9 @@ import io.jarnetes.etcd.proto.etcdserverpb.InternalAuthenticateRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
 import io.jarnetes.etcd.server.member.Caller;
 import io.jarnetes.etcd.server.member.EtcdMember;
+import io.jarnetes.etcd.server.member.SlowWork;
 import io.jarnetes.etcd.server.v3rpc.call.Rpc;
+import io.jarnetes.etcd.storage.auth.AuthException;
 import io.jarnetes.etcd.storage.auth.AuthStore;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -49,13 +52,17 @@ import java.util.function.Supplier;
 
 /** The service Auth. Passwords are hashed and checked on the background pool. */
 final class AuthService extends AuthGrpc.AuthImplBase {
+    private static final int MAX_WAITING_PASSWORDS = 4_096;
+
     private final Rpc rpc;
+    private final SlowWork slow;
     private final EtcdMember member;
     private final AuthStore auth;
 
     AuthService(Rpc rpc) {
         this.rpc = rpc;
         this.member = rpc.member();
+        this.slow = new SlowWork(member.runtime().background(), MAX_WAITING_PASSWORDS);
         this.auth = member.stores().auth();
     }
 
@@ -102,12 +109,13 @@ final class AuthService extends AuthGrpc.AuthImplBase {
                 () -> {
                     rpc.requireVoter();
                     Executor loop = Rpc.here();
-                    return member.linearizable().thenCompose(v -> login(r, loop));
+                    return member.linearizable().thenCompose(v -> login(r, observer, loop));
                 });
     }
 
-    private CompletableFuture<AuthenticateResponse> login(AuthenticateRequest r, Executor loop) {
-        return background(() -> auth.checkPassword(r.getName(), r.getPassword()))
+    private CompletableFuture<AuthenticateResponse> login(
+            AuthenticateRequest r, StreamObserver<?> observer, Executor loop) {
+        return background(observer, () -> checkPassword(r))
                 .thenCompose(checked -> {
                     var login =
                             InternalAuthenticateRequest.newBuilder()
@@ -115,7 +123,9 @@ final class AuthService extends AuthGrpc.AuthImplBase {
                                     .setSimpleToken(auth.tokenPrefix());
                     return member.propose(request().setAuthenticate(login), Caller.ANONYMOUS, loop)
                             .thenCompose(answer ->
-                                    checked == auth.revision() ? done(answer) : login(r, loop));
+                                    checked == auth.revision()
+                                            ? done(answer)
+                                            : login(r, observer, loop));
                 });
     }
 
@@ -123,8 +133,25 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         return CompletableFuture.completedFuture((AuthenticateResponse) withHeader(answer));
     }
 
-    private <T> CompletableFuture<T> background(Supplier<T> work) {
-        return CompletableFuture.supplyAsync(work, member.runtime().background());
+    private <T> CompletableFuture<T> background(StreamObserver<?> call, Supplier<T> work) {
+        return slow.run(((ServerCallStreamObserver<?>) call)::isCancelled, work);
+    }
+
+    private long checkPassword(AuthenticateRequest r) {
+        try {
+            return auth.checkPassword(r.getName(), r.getPassword());
+        } catch (AuthException e) {
+            if (e.code() != AuthException.Code.AUTH_NOT_ENABLED) {
+                member.log()
+                        .warn(
+                                "invalid authentication was requested",
+                                "user",
+                                r.getName(),
+                                "error",
+                                e);
+            }
+            throw e;
+        }
     }
 
     /** Proposes a request after hashing its password on the background pool. */
@@ -138,7 +165,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
                     rpc.requireVoter();
                     Caller caller = rpc.caller();
                     Executor loop = Rpc.here();
-                    return background(hashed)
+                    return background(observer, hashed)
                             .thenCompose(request -> member.propose(request, caller, loop))
                             .thenApply(response -> type.cast(withHeader(response)));
                 });

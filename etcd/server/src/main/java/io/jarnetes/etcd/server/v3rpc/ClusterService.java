@@ -120,7 +120,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
                 observer,
                 () -> {
                     AuthRules.requireAdmin(member, voterOnly());
-                    return changes.promote(request.getID())
+                    return changes.promote(request.getID(), rpc.caller())
                             .thenApply(v ->
                                     MemberPromoteResponse.newBuilder()
                                             .setHeader(header())

@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.v3rpc;
 
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.jarnetes.base.Futures;
 import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
@@ -15,7 +16,6 @@ import io.jarnetes.etcd.proto.etcdserverpb.LeaseRevokeResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseStatus;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseTimeToLiveRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseTimeToLiveResponse;
-import io.jarnetes.etcd.proto.etcdserverpb.ResponseHeader;
 import io.jarnetes.etcd.server.apply.AuthGuard;
 import io.jarnetes.etcd.server.apply.Quota;
 import io.jarnetes.etcd.server.apply.ServerError;
@@ -30,7 +30,7 @@ import io.jarnetes.etcd.storage.lease.LeaseException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** The service Lease. */
 final class LeaseService extends LeaseGrpc.LeaseImplBase {
@@ -38,6 +38,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     private final EtcdMember member;
     private final Leases leases;
     private final AuthGuard guard;
+    private final AtomicInteger renewals = new AtomicInteger();
 
     LeaseService(Rpc rpc, Leases leases) {
         this.rpc = rpc;
@@ -160,87 +161,30 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     @Override
     public StreamObserver<LeaseKeepAliveRequest> leaseKeepAlive(
             StreamObserver<LeaseKeepAliveResponse> observer) {
-        return new KeepAlive(observer);
+        Caller caller = rpc.caller();
+        return new KeepAliveStream(
+                (ServerCallStreamObserver<LeaseKeepAliveResponse>) observer,
+                id -> renew(caller, id),
+                rpc.statuses()::of,
+                renewals);
     }
 
-    /** One stream; its requests are answered in order. */
-    private final class KeepAlive implements StreamObserver<LeaseKeepAliveRequest> {
-        private final StreamObserver<LeaseKeepAliveResponse> observer;
-        private final Caller caller = rpc.caller();
-        private final Executor loop = Rpc.here();
-        private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
-        private boolean closed;
-
-        KeepAlive(StreamObserver<LeaseKeepAliveResponse> observer) {
-            this.observer = observer;
+    /** An unknown lease isn't an error here; its time to live is 0. */
+    private CompletableFuture<LeaseKeepAliveResponse> renew(Caller caller, long id) {
+        rpc.requireVoter();
+        AuthRules.requireUser(member, caller);
+        AuthInfo who = member.authInfo(caller);
+        if (who != null) {
+            guard.leasePuts(who, id);
         }
-
-        @Override
-        public void onNext(LeaseKeepAliveRequest request) {
-            // Like in upstream, the header has the revision at the time of the request.
-            ResponseHeader header = member.header();
-            last =
-                    last.thenCompose(v -> renew(request.getID()))
-                            .thenAcceptAsync(ttl -> reply(header, request.getID(), ttl), loop)
-                            .exceptionallyAsync(this::failed, loop);
-        }
-
-        private CompletableFuture<Long> renew(long id) {
-            try {
-                if (member.isLearner()) {
-                    throw ServerError.NOT_SUPPORTED_FOR_LEARNER.exception();
-                }
-                AuthRules.requireUser(member, caller);
-                AuthInfo who = member.authInfo(caller);
-                if (who != null) {
-                    guard.leasePuts(who, id);
-                }
-            } catch (RuntimeException e) {
-                return CompletableFuture.failedFuture(e);
-            }
-            return leases.renew(id)
-                    .exceptionally(failure -> {
-                        if (isNotFound(failure)) {
-                            return 0L;
-                        }
-                        throw new CompletionException(failure);
-                    });
-        }
-
-        private void reply(ResponseHeader header, long id, long ttl) {
-            if (!closed) {
-                observer.onNext(
-                        LeaseKeepAliveResponse.newBuilder()
-                                .setHeader(header)
-                                .setID(id)
-                                .setTTL(ttl)
-                                .build());
-            }
-        }
-
-        private Void failed(Throwable failure) {
-            if (!closed) {
-                closed = true;
-                observer.onError(rpc.statuses().of(failure));
-            }
-            throw new CompletionException(failure);
-        }
-
-        @Override
-        public void onError(Throwable failure) {
-            closed = true;
-        }
-
-        @Override
-        public void onCompleted() {
-            last.whenCompleteAsync(
-                    (v, failure) -> {
-                        if (!closed) {
-                            closed = true;
-                            observer.onCompleted();
-                        }
-                    },
-                    loop);
-        }
+        // Like in upstream, the header has the revision at the time of the request.
+        var response = LeaseKeepAliveResponse.newBuilder().setHeader(member.header()).setID(id);
+        return leases.renew(id)
+                .handle((ttl, failure) -> {
+                    if (failure != null && !isNotFound(failure)) {
+                        throw new CompletionException(Futures.cause(failure));
+                    }
+                    return response.setTTL(failure == null ? ttl : 0).build();
+                });
     }
 }

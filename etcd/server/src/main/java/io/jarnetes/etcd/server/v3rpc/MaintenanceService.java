@@ -27,6 +27,7 @@ import io.jarnetes.etcd.server.apply.ServerError;
 import io.jarnetes.etcd.server.apply.ServerException;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.server.member.EtcdMember;
+import io.jarnetes.etcd.server.member.SlowWork;
 import io.jarnetes.etcd.server.tasks.Downgrades;
 import io.jarnetes.etcd.server.tasks.MemberStatus;
 import io.jarnetes.etcd.server.v3rpc.call.Rpc;
@@ -38,7 +39,10 @@ import java.util.function.Supplier;
 
 /** The service Maintenance. */
 final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
+    private static final int MAX_WAITING_SCANS = 256;
+
     private final Rpc rpc;
+    private final SlowWork slow;
     private final EtcdMember member;
     private final HealthService health;
     private final Downgrades downgrades;
@@ -46,6 +50,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     MaintenanceService(Rpc rpc, HealthService health, Downgrades downgrades) {
         this.rpc = rpc;
         this.member = rpc.member();
+        this.slow = new SlowWork(member.runtime().background(), MAX_WAITING_SCANS);
         this.health = health;
         this.downgrades = downgrades;
     }
@@ -54,8 +59,8 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         return member.config().compatibility() == Compatibility.V3_5;
     }
 
-    private <T> CompletableFuture<T> background(Supplier<T> work) {
-        return CompletableFuture.supplyAsync(work, member.runtime().background());
+    private <T> CompletableFuture<T> background(StreamObserver<?> call, Supplier<T> work) {
+        return slow.run(((ServerCallStreamObserver<?>) call)::isCancelled, work);
     }
 
     /** Refuses all callers except root. 3.5 uses the auth store's own error text. */
@@ -120,7 +125,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 () -> {
                     rpc.requireVoter();
                     requireAdmin();
-                    return background(() -> hashKv(request));
+                    return background(observer, () -> hashKv(request));
                 });
     }
 
@@ -146,7 +151,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                     return member.databaseSnapshot()
                             .thenCompose(snapshot -> {
                                 snapshot.close();
-                                return background(this::hashAll);
+                                return background(observer, this::hashAll);
                             })
                             .thenApply(hash ->
                                     HashResponse.newBuilder()
@@ -177,10 +182,12 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                     // Commit first, because the uncommitted changes may free pages.
                     return member.committedDatabase()
                             .thenCompose(database ->
-                                    background(() -> {
-                                        database.defrag();
-                                        return DefragmentResponse.getDefaultInstance();
-                                    }))
+                                    background(
+                                            observer,
+                                            () -> {
+                                                database.defrag();
+                                                return DefragmentResponse.getDefaultInstance();
+                                            }))
                             .whenComplete((done, failure) -> {
                                 health.defragmenting(false);
                                 member.metrics().defragging.set(0);
@@ -218,10 +225,10 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 observer,
                 () -> {
                     rpc.requireVoter();
+                    AuthRules.requireAdmin(member, rpc.caller());
                     if (!member.isLeader()) {
                         throw ServerError.NOT_LEADER.exception();
                     }
-                    AuthRules.requireAdmin(member, rpc.caller());
                     Member target = member.stores().cluster().member(request.getTargetID());
                     if (target == null || target.learner()) {
                         throw ServerError.BAD_LEADER_TRANSFEREE.exception();

@@ -3,9 +3,10 @@ package io.jarnetes.etcd.server.v3rpc;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.jarnetes.base.log.Failures;
 import io.jarnetes.etcd.proto.etcdserverpb.SnapshotResponse;
+import io.jarnetes.etcd.server.apply.Stores;
 import io.jarnetes.etcd.server.member.EtcdMember;
-import io.jarnetes.etcd.server.tasks.MemberStatus;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.text.Digests;
 import java.nio.ByteBuffer;
@@ -32,7 +33,8 @@ final class SnapshotStreamer {
     SnapshotStreamer(EtcdMember member, ServerCallStreamObserver<SnapshotResponse> call) {
         this.member = member;
         this.call = call;
-        this.version = MemberStatus.storageVersion(member);
+        String stored = member.stores().storageVersion();
+        this.version = stored.equals(Stores.UNNAMED_VERSION) ? "" : stored;
         this.turns = new Turns(member, this::send, this::failed);
     }
 
@@ -69,7 +71,7 @@ final class SnapshotStreamer {
             database.close();
         }
         member.log().warn("failed to send database snapshot to client", "error", failure);
-        call.onError(Status.INTERNAL.withDescription(failure.toString()).asRuntimeException());
+        call.onError(Status.INTERNAL.withDescription(Failures.text(failure)).asRuntimeException());
         member.supervisor().check(failure);
     }
 

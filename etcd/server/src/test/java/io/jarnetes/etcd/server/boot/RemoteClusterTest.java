@@ -19,6 +19,11 @@ final class RemoteClusterTest {
     private final RemoteCluster remote =
             new RemoteCluster() {
                 @Override
+                public boolean isDowngrading(List<String> peerUrls) {
+                    return false;
+                }
+
+                @Override
                 public @Nullable Found find(List<String> peerUrls) {
                     return peerUrls.stream()
                             .map(ANSWERS::get)

@@ -152,4 +152,16 @@ final class LostLeaderTest {
         tick(ELECTION_TICKS);
         assertThat(leaders()).containsOnly(5L);
     }
+
+    @Test
+    void anEarlyLeaderKnowsHowEarlyItIs() {
+        LostLeader first = member(1).lostLeader();
+        assertThat(first.ticksAhead(ELECTION_TICKS)).isZero();
+        dead.add(5L);
+        living().forEach(m -> m.lostLeader().disconnected(5));
+        tick(3);
+        assertThat(first.ticksAhead(ELECTION_TICKS)).isEqualTo(ELECTION_TICKS - 2);
+        tick(ELECTION_TICKS);
+        assertThat(first.ticksAhead(ELECTION_TICKS)).isZero();
+    }
 }

@@ -8,12 +8,14 @@ import io.jarnetes.etcd.raft.message.Entry;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
 import io.jarnetes.etcd.server.net.PeerLoops;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.net.Socket;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -131,6 +133,9 @@ final class PeerTransportTest {
                                     "/raft",
                                     with(good, "X-Min-Cluster-Version", "4.0.0")))
                     .isEqualTo("412 incompatible version");
+            m.transport().addPeer(0x99, List.of(base));
+            assertThat(ask(client, "GET", base, "/raft/stream/message/99", good))
+                    .isEqualTo("412 to field mismatch");
             assertThat(ask(client, "GET", base, "/raft/probing", Map.of()))
                     .startsWith("200 {\"OK\":true,\"Now\":\"");
             assertThat(ask(client, "GET", base, "/nowhere", Map.of()))
@@ -196,5 +201,25 @@ final class PeerTransportTest {
                 client.request(method, base.resolve(path), headers, Entry.NO_DATA, 5000)
                         .get(10, TimeUnit.SECONDS);
         return r.status() + " " + r.text().strip();
+    }
+
+    @Test
+    void aSilentConnectionIsClosed() throws Exception {
+        try (TestCluster cluster = new TestCluster(1, false)) {
+            EmbeddedChannel channel = new EmbeddedChannel();
+            channel.freezeTime();
+            new PeerServer(
+                            cluster.members().getFirst().transport(),
+                            index -> {
+                                throw new AssertionError(index);
+                            },
+                            Map.of())
+                    .accept(channel, null, null);
+            for (boolean open : List.of(true, false)) {
+                channel.advanceTimeBy(20, TimeUnit.SECONDS);
+                channel.runScheduledPendingTasks();
+                assertThat(channel.isOpen()).isEqualTo(open);
+            }
+        }
     }
 }

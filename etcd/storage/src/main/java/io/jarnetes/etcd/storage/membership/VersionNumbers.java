@@ -1,4 +1,4 @@
-package io.jarnetes.etcd.server.config;
+package io.jarnetes.etcd.storage.membership;
 
 /** Reads version numbers. */
 public final class VersionNumbers {

@@ -7,8 +7,12 @@ import java.util.function.Consumer;
 
 /** Reads what {@link MessageEncoder} writes. */
 public final class MessageDecoder implements StreamDecoder {
-    /** Upstream's limit of a message on a stream (512 MiB). */
-    public static final int MAX_MESSAGE_BYTES = 512 * 1024 * 1024;
+    /**
+     * Upstream's limit of a message (512 MiB), or what the heap allows: decoding copies a message
+     * several times.
+     */
+    public static final int MAX_MESSAGE_BYTES =
+            (int) Math.min(512 << 20, Runtime.getRuntime().maxMemory() / 8);
 
     private final long maxBytes;
 

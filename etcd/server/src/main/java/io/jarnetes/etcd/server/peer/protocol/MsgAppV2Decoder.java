@@ -16,6 +16,9 @@ import java.util.function.Consumer;
 final class MsgAppV2Decoder implements StreamDecoder {
     private static final Message LINK_HEARTBEAT = Message.of(MessageType.MSG_HEARTBEAT).build();
 
+    /** More than fit into the megabyte at which a leader ends an append. */
+    private static final int MAX_ENTRIES = 1 << 18;
+
     private final long local;
     private final long remote;
     private long term;
@@ -28,6 +31,7 @@ final class MsgAppV2Decoder implements StreamDecoder {
     private List<Entry> entries = new ArrayList<>();
 
     private long missing = -1;
+    private long entryBytes;
 
     MsgAppV2Decoder(long local, long remote) {
         this.local = local;
@@ -57,6 +61,7 @@ final class MsgAppV2Decoder implements StreamDecoder {
                 }
                 in.skipBytes(1);
                 missing = checkedCount(in.readLong());
+                entryBytes = 0;
                 entries = new ArrayList<>();
                 return true;
             }
@@ -70,7 +75,7 @@ final class MsgAppV2Decoder implements StreamDecoder {
     }
 
     private static long checkedCount(long count) {
-        if (count < 0 || count > Integer.MAX_VALUE) {
+        if (count < 0 || count > MAX_ENTRIES) {
             throw new PeerProtocolException("an append of " + count + " entries");
         }
         return count;
@@ -109,6 +114,8 @@ final class MsgAppV2Decoder implements StreamDecoder {
                 return false;
             }
             in.skipBytes(Long.BYTES);
+            entryBytes =
+                    MessageDecoder.checkedSize(entryBytes + size, MessageDecoder.MAX_MESSAGE_BYTES);
             entries.add(entry(in, (int) size));
             missing--;
         }

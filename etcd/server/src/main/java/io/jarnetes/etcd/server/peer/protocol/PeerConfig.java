@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     or upstream's members panic
  * @param peerUrls the URLs at which it is reached
  * @param clientTls the context for dialling {@code https} peers, called for each connection; gives
- *     null if TLS isn't configured
+ *     null if only plain connections are possible
  */
 public record PeerConfig(
         long memberId,
