@@ -10,6 +10,7 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import io.grpc.CallOptions;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor.MethodType;
@@ -21,6 +22,7 @@ import io.grpc.stub.MetadataUtils;
 import io.jarnetes.etcd.proto.etcdserverpb.RpcProto;
 import io.jarnetes.etcd.proto.v3electionpb.V3ElectionProto;
 import io.jarnetes.etcd.proto.v3lockpb.V3LockProto;
+import io.jarnetes.etcd.rpc.MetadataKeys;
 import io.jarnetes.etcd.server.TestCluster;
 import java.io.IOException;
 import java.net.URI;
@@ -48,8 +50,8 @@ import org.junit.jupiter.api.DynamicTest;
  * <ul>
  *   <li>{@code [NAME=VALUE] METHOD REQUEST -> VARIABLE=FIELD} makes a call, with that metadata, and
  *       stores a field of the response, which is shown as {@code $VARIABLE} from then on;
- *   <li>{@code open NAME METHOD} begins a stream, {@code send NAME REQUEST} sends, {@code recv NAME
- *       N} waits for N messages or the end, {@code half NAME} closes the sending side;
+ *   <li>{@code open NAME METHOD [TOKEN]} begins a stream, {@code send NAME REQUEST} sends, {@code
+ *       recv NAME N} waits for N messages or the end, {@code half NAME} closes the sending side;
  *   <li>{@code http METHOD PATH} sends an HTTP request; {@code metrics PREFIX} shows the names and
  *       types of metrics with that prefix;
  *   <li>{@code v2 [USER:PASSWORD] METHOD PATH FORM} calls API version 2; {@code v2begin NAME PATH}
@@ -149,7 +151,7 @@ public final class ApiTranscript implements AutoCloseable {
         String rest = words.length > 2 ? words[2] : "";
         return switch (words[0]) {
             case "open" -> {
-                streams.put(words[1], new TranscriptStream(channel, descriptor(method(rest))));
+                streams.put(words[1], open(rest.split(" ")));
                 yield List.of();
             }
             case "send" -> {
@@ -192,6 +194,17 @@ public final class ApiTranscript implements AutoCloseable {
             case "metrics" -> metrics(words[1]);
             default -> List.of(call(line));
         };
+    }
+
+    private TranscriptStream open(String[] words) {
+        Metadata headers = new Metadata();
+        if (words.length > 1) {
+            headers.put(MetadataKeys.TOKEN, meant(words[1]));
+        }
+        return new TranscriptStream(
+                ClientInterceptors.intercept(
+                        channel, MetadataUtils.newAttachHeadersInterceptor(headers)),
+                descriptor(method(words[0])));
     }
 
     private SocketCall socket(String name) {

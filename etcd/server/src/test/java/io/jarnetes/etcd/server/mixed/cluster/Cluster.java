@@ -36,6 +36,9 @@ public final class Cluster implements AutoCloseable {
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
     private final Map<String, Endpoint> endpoints = new ConcurrentHashMap<>();
 
+    /** The members whose version isn't the one that the cluster began with. */
+    private final Map<Node, Upstream> versions = new ConcurrentHashMap<>();
+
     /** Reserved together, so that no two members get the same port. */
     private final Iterator<Integer> ports;
 
@@ -80,11 +83,12 @@ public final class Cluster implements AutoCloseable {
 
     private void begin(Node node, Implementation implementation, String state) throws IOException {
         List<String> flags = flags(node, state);
+        Upstream version = versions.getOrDefault(node, upstream);
         if (implementation == Implementation.GO) {
-            node.runs(implementation, GoMember.start(upstream, flags, node.log()));
+            node.runs(implementation, GoMember.start(version, flags, node.log()));
             return;
         }
-        flags.add("--cluster-compatibility=" + upstream.compatibility());
+        flags.add("--cluster-compatibility=" + version.compatibility());
         node.runs(
                 implementation,
                 settings.processes()
@@ -111,7 +115,7 @@ public final class Cluster implements AutoCloseable {
         flags.addAll(settings.flags());
         PeerTls tls = settings.tls();
         if (tls != null) {
-            flags.addAll(tls.flags());
+            tls.flags().forEach(flag -> flags.add(flag.replace(PeerTls.MEMBER, node.name())));
         }
         return flags;
     }
@@ -202,6 +206,13 @@ public final class Cluster implements AutoCloseable {
     /** Adds a member and starts it, with no data. */
     public Node join(String name, Implementation implementation, boolean learner)
             throws IOException {
+        Node node = add(name, implementation, learner);
+        startAdded(node);
+        return node;
+    }
+
+    /** Adds a member to the membership, but not yet to {@link #nodes}. */
+    public Node add(String name, Implementation implementation, boolean learner) {
         Node node = place(name, implementation);
         String[] words =
                 learner
@@ -210,15 +221,17 @@ public final class Cluster implements AutoCloseable {
                         }
                         : new String[] {"member", "add", name, "--peer-urls=" + node.peerUrl()};
         patiently(words);
+        return node;
+    }
+
+    public void startAdded(Node node) throws IOException {
         // A new member uses the list of the first member that answers, like upstream, so all must
         // know the change before it starts.
         Eventually.until(
                 "all members to know " + node,
                 () -> running().stream().allMatch(n -> knows(n, node)));
         nodes.add(node);
-        begin(node, implementation, "existing");
-        awaitServing(node);
-        return node;
+        restart(node, node.implementation());
     }
 
     private boolean knows(Node member, Node other) {
@@ -270,6 +283,20 @@ public final class Cluster implements AutoCloseable {
     public void restart(Node node, Implementation implementation) throws IOException {
         begin(node, implementation, "existing");
         awaitServing(node);
+    }
+
+    /** Stops a member, and starts another program on its directory. */
+    public void exchange(Node node, Implementation implementation, Upstream version)
+            throws IOException {
+        stop(node);
+        versions.put(node, version);
+        restart(node, implementation);
+    }
+
+    /** Ends all members, those that are processes without warning, and starts them again. */
+    public void interrupt() throws IOException {
+        running().forEach(this::end);
+        restartAll();
     }
 
     /** Starts all members again on their existing directories. */

@@ -17,6 +17,9 @@ import java.util.List;
  */
 public record PeerTls(List<String> flags) {
 
+    /** Stands for the member's name in a flag. */
+    public static final String MEMBER = "MEMBER_NAME";
+
     /** Every member creates its own certificate, and none is verified. */
     public static final PeerTls AUTO = new PeerTls(List.of("--peer-auto-tls"));
 
@@ -47,7 +50,7 @@ public record PeerTls(List<String> flags) {
                 folder.resolve("ca.crt"), folder.resolve("peer.crt"), folder.resolve("peer.key"));
     }
 
-    private static PeerTls mutual(Path ca, Path certificate, Path key) {
+    public static PeerTls mutual(Path ca, Path certificate, Path key) {
         return new PeerTls(
                 List.of(
                         "--peer-trusted-ca-file=" + ca,
