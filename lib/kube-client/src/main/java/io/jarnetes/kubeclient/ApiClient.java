@@ -255,7 +255,8 @@ public final class ApiClient implements AutoCloseable {
             return response.body();
         }
         try (InputStream body = response.body()) {
-            throw ApiResponses.failure(response.code(), body.readAllBytes());
+            throw ApiResponses.failure(
+                    response.code(), response.retryAfterSeconds(), body.readAllBytes());
         } catch (IOException e) {
             throw ApiException.unreachable("GET " + path, e);
         }
@@ -324,7 +325,7 @@ public final class ApiClient implements AutoCloseable {
         if (body != null) {
             headers.add(Map.entry("content-type", contentType));
         }
-        return new ClientRequest(method, path, headers, body);
+        return new ClientRequest(method, path, List.copyOf(headers), body);
     }
 
     private void awaitTurn() {

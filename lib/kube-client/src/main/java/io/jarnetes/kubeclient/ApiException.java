@@ -1,6 +1,7 @@
 package io.jarnetes.kubeclient;
 
 import io.jarnetes.kubemodel.Trees;
+import java.time.Duration;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -63,6 +64,16 @@ public final class ApiException extends RuntimeException {
 
     public boolean alreadyExists() {
         return reason.equals("AlreadyExists");
+    }
+
+    public boolean tooManyRequests() {
+        return code == 429;
+    }
+
+    /** How long the server asks us to wait, up to a minute; zero if it doesn't say. */
+    public Duration retryAfter() {
+        return Duration.ofSeconds(
+                Math.clamp(Trees.integer(status, 0, "details", "retryAfterSeconds"), 0, 60));
     }
 
     public boolean gone() {

@@ -36,13 +36,18 @@ final class ApiResponses {
         }
     }
 
-    static ApiException failure(int code, byte[] body) {
+    /** Flow control answers with plain text, and has its delay only in the header. */
+    static ApiException failure(int code, int retryAfterSeconds, byte[] body) {
+        ObjectNode status;
         try {
-            return ApiException.of(code, Json.parse(body));
+            status = Json.parse(body);
         } catch (IllegalArgumentException e) {
-            return ApiException.of(
-                    code, Json.of("message", new String(body, StandardCharsets.UTF_8).strip()));
+            status = Json.of("message", new String(body, StandardCharsets.UTF_8).strip());
         }
+        if (retryAfterSeconds > 0 && !status.has("details")) {
+            status.set("details", Json.of("retryAfterSeconds", retryAfterSeconds));
+        }
+        return ApiException.of(code, status);
     }
 
     static IOException timedOut(Duration limit) {
@@ -51,7 +56,7 @@ final class ApiResponses {
 
     static byte[] body(ClientResponse response) {
         if (!response.successful()) {
-            throw failure(response.code(), response.body());
+            throw failure(response.code(), response.retryAfterSeconds(), response.body());
         }
         return response.body();
     }

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 abstract sealed class ClientExchange extends SimpleChannelInboundHandler<HttpObject> {
 
     private int code;
+    int retryAfterSeconds;
     private boolean keepAlive = true;
     private boolean over;
     private Runnable whenIdle = () -> {};
@@ -47,6 +48,7 @@ abstract sealed class ClientExchange extends SimpleChannelInboundHandler<HttpObj
                 return;
             }
             code = head.status().code();
+            retryAfterSeconds = head.headers().getInt("retry-after", 0);
             keepAlive = HttpUtil.isKeepAlive(head);
             head(context.channel(), code);
         }
@@ -124,7 +126,7 @@ abstract sealed class ClientExchange extends SimpleChannelInboundHandler<HttpObj
 
         @Override
         void end(int status) {
-            future.complete(new ClientResponse(status, body.toByteArray()));
+            future.complete(new ClientResponse(status, retryAfterSeconds, body.toByteArray()));
         }
 
         @Override
@@ -147,7 +149,7 @@ abstract sealed class ClientExchange extends SimpleChannelInboundHandler<HttpObj
             channel.config().setAutoRead(false);
             Body stream = new Body(channel);
             body = stream;
-            future.complete(new HttpStream(status, stream));
+            future.complete(new HttpStream(status, retryAfterSeconds, stream));
         }
 
         @Override

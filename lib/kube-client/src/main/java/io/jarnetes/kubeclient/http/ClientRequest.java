@@ -22,10 +22,6 @@ public record ClientRequest(
         List<Map.Entry<String, String>> headers,
         byte @Nullable [] body) {
 
-    public ClientRequest {
-        headers = List.copyOf(headers);
-    }
-
     FullHttpRequest message(String authority) {
         FullHttpRequest message =
                 new DefaultFullHttpRequest(

@@ -59,6 +59,9 @@ final class Reflector implements Runnable, AutoCloseable {
     private static final long FIRST_BACKOFF_MILLIS = 20;
     private static final long LAST_BACKOFF_MILLIS = 10_000;
 
+    /** Failures that last less are usual while a server starts or stops. */
+    private static final long REPORTED_BACKOFF_MILLIS = 1_000;
+
     /** Prevents a tight loop if a server closes every watch at once. */
     private static final long SHORT_WATCH_NANOS = 1_000_000_000;
 
@@ -70,6 +73,7 @@ final class Reflector implements Runnable, AutoCloseable {
     private final Log log;
     private final Sink sink;
     private volatile boolean closed;
+    private boolean listed;
     private volatile @Nullable InputStream stream;
 
     Reflector(
@@ -113,11 +117,13 @@ final class Reflector implements Runnable, AutoCloseable {
                     if (closed) {
                         return;
                     }
-                    report(e);
-                    if (e.code() != 0) {
+                    report(e, backoff);
+                    if (e.code() != 0 && !e.tooManyRequests()) {
                         version = "";
                     }
-                    Thread.sleep(backoff + ThreadLocalRandom.current().nextLong(backoff));
+                    Thread.sleep(
+                            Math.max(backoff, e.retryAfter().toMillis())
+                                    + ThreadLocalRandom.current().nextLong(backoff));
                     backoff = Math.min(backoff * 2, LAST_BACKOFF_MILLIS);
                 }
             }
@@ -126,16 +132,37 @@ final class Reflector implements Runnable, AutoCloseable {
         }
     }
 
-    private void report(ApiException failure) {
-        log.debug("Failed to watch", "type", resource.groupResource(), "err", failure.getMessage());
+    private void report(ApiException failure, long backoff) {
+        log.log(
+                backoff < REPORTED_BACKOFF_MILLIS ? Log.Level.DEBUG : Log.Level.ERROR,
+                "Failed to watch",
+                "type",
+                resource.groupResource(),
+                "err",
+                failure.getMessage());
     }
 
-    /** Lists with resourceVersion 0, which lets the server answer from its cache. */
+    /** A new watch would meet the same event, and no later one would ever arrive. */
+    private void skip(String reason) {
+        log.error(
+                "Skipping an unreadable watch event",
+                "type",
+                resource.groupResource(),
+                "err",
+                reason);
+    }
+
+    /**
+     * The first list may come from a cache that is behind. Later ones ask for the newest state,
+     * because an older one would bring back objects whose deletion the handlers have seen.
+     */
     private String list() {
+        String oldest = listed ? "" : "0";
         ObjectNode list =
                 client.get(
-                        path + "?resourceVersion=0" + (query.isEmpty() ? "" : "&" + query),
+                        path + "?resourceVersion=" + oldest + (query.isEmpty() ? "" : "&" + query),
                         content.ofList);
+        listed = true;
         List<KubeObject> objects = new ArrayList<>();
         for (JsonNode item : list.path("items")) {
             if (item instanceof ObjectNode object) {
@@ -174,7 +201,7 @@ final class Reflector implements Runnable, AutoCloseable {
                         + (query.isEmpty() ? "" : "&" + query);
         String version = from;
         try (InputStream body = client.stream(address, content.ofWatch, HEAD_TIMEOUT);
-                WatchLines lines = new WatchLines(body)) {
+                WatchLines lines = new WatchLines(body, this::skip)) {
             stream = body;
             if (closed) {
                 return version;

@@ -4,21 +4,30 @@ import io.jarnetes.kubemodel.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads the events of a watch: one JSON object on each line. */
+/** Reads the events of a watch: one JSON object on each line. Other lines are skipped. */
 final class WatchLines implements AutoCloseable {
 
     private static final int BUFFER_BYTES = 16 * 1024;
 
+    /** Far more than the largest object that etcd takes, with every byte escaped. */
+    static final int MAX_LINE_BYTES = 32 << 20;
+
     private final InputStream in;
+    private final Consumer<String> onUnreadable;
     private final byte[] buffer = new byte[BUFFER_BYTES];
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private int at;
     private int end;
 
-    WatchLines(InputStream in) {
+    /**
+     * @param onUnreadable receives the reason for each line that is skipped
+     */
+    WatchLines(InputStream in, Consumer<String> onUnreadable) {
+        this.onUnreadable = onUnreadable;
         this.in = in;
     }
 
@@ -42,21 +51,29 @@ final class WatchLines implements AutoCloseable {
             while (at < end && buffer[at] != '\n') {
                 at++;
             }
-            line.write(buffer, start, at - start);
+            line.write(buffer, start, Math.min(at - start, MAX_LINE_BYTES - line.size()));
             if (at < end) {
                 at++;
-                if (line.size() > 0) {
-                    return parse();
+                ObjectNode event = line.size() == 0 ? null : parse();
+                if (event != null) {
+                    return event;
                 }
+                line.reset();
             }
         }
     }
 
-    private ObjectNode parse() throws IOException {
+    private @Nullable ObjectNode parse() {
+        if (line.size() == MAX_LINE_BYTES) {
+            onUnreadable.accept("it is longer than " + MAX_LINE_BYTES + " bytes");
+            return null;
+        }
         try {
             return Json.parse(line.toByteArray());
         } catch (IllegalArgumentException e) {
-            throw new IOException("a watch event is " + e.getMessage(), e);
+            // The parser's message may quote a part of a Secret.
+            onUnreadable.accept("it is not a JSON object, or is nested too deeply");
+            return null;
         }
     }
 

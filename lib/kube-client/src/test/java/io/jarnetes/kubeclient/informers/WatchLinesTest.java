@@ -1,18 +1,22 @@
 package io.jarnetes.kubeclient.informers;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.kubemodel.Trees;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class WatchLinesTest {
 
-    private static WatchLines lines(String text) {
-        return new WatchLines(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+    private final List<String> skipped = new ArrayList<>();
+
+    private WatchLines lines(String text) {
+        return new WatchLines(
+                new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), skipped::add);
     }
 
     @Test
@@ -27,9 +31,14 @@ class WatchLinesTest {
     }
 
     @Test
-    void rejectsInvalidJson() throws IOException {
-        try (WatchLines lines = lines("oops\n")) {
-            assertThatThrownBy(lines::next).isInstanceOf(IOException.class);
+    void skipsAndReportsWhatItCannotRead() throws IOException {
+        String endless = "x".repeat(WatchLines.MAX_LINE_BYTES + 1);
+        try (WatchLines lines = lines("oops\n" + endless + "\n{\"a\":1}\n")) {
+            assertThat(lines.next()).hasToString("{\"a\":1}");
+            assertThat(skipped)
+                    .containsExactly(
+                            "it is not a JSON object, or is nested too deeply",
+                            "it is longer than 33554432 bytes");
         }
     }
 }
