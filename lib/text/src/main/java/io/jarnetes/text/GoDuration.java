@@ -75,7 +75,7 @@ public final class GoDuration {
     }
 
     /** Unlike {@code %q}, these messages show line breaks and all beyond ASCII as bytes. */
-    private static String shown(String text) {
+    static String shown(String text) {
         StringBuilder out = new StringBuilder("\"");
         for (byte b : text.getBytes(UTF_8)) {
             if (b < ' ') {
@@ -85,6 +85,12 @@ public final class GoDuration {
             }
         }
         return out.append('"').toString();
+    }
+
+    /** Go's {@code Duration.Seconds}, {@code Minutes} or {@code Hours}, with their rounding. */
+    public static double in(Duration value, Duration unit) {
+        long whole = value.dividedBy(unit);
+        return whole + (double) (value.toNanos() % unit.toNanos()) / unit.toNanos();
     }
 
     /** Go's {@code Duration.String}: {@code 0s}, {@code 250ms}, {@code 1.5s}, {@code 2m0s}. */

@@ -1,6 +1,7 @@
 package io.jarnetes.text;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
 
 /** Numbers as Go writes them: with the fewest digits that identify the value. */
 public final class GoFloat {
@@ -26,7 +27,7 @@ public final class GoFloat {
             return Double.isNaN(value) ? "NaN" : value > 0 ? "+Inf" : "-Inf";
         }
         String sign = Double.doubleToRawLongBits(value) < 0 ? "-" : "";
-        BigDecimal size = BigDecimal.valueOf(Math.abs(value)).stripTrailingZeros();
+        BigDecimal size = shortest(Math.abs(value)).stripTrailingZeros();
         int exponent = size.precision() - size.scale() - 1;
         if (exponent >= plainFrom && exponent < plainBelow) {
             return sign + size.toPlainString();
@@ -37,5 +38,15 @@ public final class GoFloat {
                 + (exponent < 0 ? "e-" : "e+")
                 + (digits.length() < exponentDigits ? "0" : "")
                 + digits;
+    }
+
+    /** Java writes at least two digits, although one is enough for some of the smallest numbers. */
+    private static BigDecimal shortest(double size) {
+        BigDecimal digits = BigDecimal.valueOf(size);
+        if (size >= Double.MIN_NORMAL) {
+            return digits;
+        }
+        BigDecimal one = new BigDecimal(size, new MathContext(1));
+        return one.doubleValue() == size ? one : digits;
     }
 }

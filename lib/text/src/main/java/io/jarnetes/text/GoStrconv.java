@@ -1,6 +1,7 @@
 package io.jarnetes.text;
 
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Reads numbers and booleans with the error texts of Go's strconv. Every {@code parse} method, and
@@ -75,13 +76,37 @@ public final class GoStrconv {
         }
     }
 
-    /** A number in the syntax of {@link Double#parseDouble}. */
+    /**
+     * A decimal or hexadecimal number, {@code Inf}, {@code Infinity} or {@code NaN}, in any case.
+     */
     public static double parseFloat(String text) {
-        try {
-            return Double.parseDouble(text);
-        } catch (NumberFormatException e) {
+        if (FloatSyntax.WORD.matcher(text).matches()) {
+            double infinity =
+                    text.startsWith("-") ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY;
+            return text.equalsIgnoreCase("nan") ? Double.NaN : infinity;
+        }
+        if (!FloatSyntax.NUMBER.matcher(text).matches()) {
             throw error("ParseFloat", text, SYNTAX);
         }
+        double value = Double.parseDouble(text.replace("_", ""));
+        if (Double.isInfinite(value)) {
+            throw error("ParseFloat", text, RANGE);
+        }
+        return value;
+    }
+
+    /** A class of its own, so that programs don't compile these patterns at their start. */
+    private static final class FloatSyntax {
+        static final Pattern WORD = Pattern.compile("(?i)nan|[+-]?inf(inity)?");
+
+        /**
+         * D and H stand for decimal and hexadecimal digits, with single underscores between them.
+         */
+        static final Pattern NUMBER =
+                Pattern.compile(
+                        "(?i)[+-]?((D(\\.D?)?|\\.D)(e[+-]?D)?|0x(_?H(\\.H?)?|\\.H)p[+-]?D)"
+                                .replace("D", "(?:\\d(?:_?\\d)*+)")
+                                .replace("H", "(?:[0-9a-f](?:_?[0-9a-f])*+)"));
     }
 
     /** Go's text for what a function such as {@code Atoi} can't read as a number. */

@@ -1,26 +1,18 @@
 package io.jarnetes.apiserver.server.registry.validation;
 
+import io.jarnetes.text.GoIp;
 import java.math.BigInteger;
-import java.net.InetAddress;
 import java.util.Arrays;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Parses and prints IP addresses. */
 public final class IpAddress {
 
-    private static final Pattern V4 =
-            Pattern.compile(
-                    "(0|[1-9][0-9]{0,2})\\.(0|[1-9][0-9]{0,2})\\.(0|[1-9][0-9]{0,2})\\."
-                            + "(0|[1-9][0-9]{0,2})");
-    private static final Pattern LEADING_ZEROS = Pattern.compile("(?<=^|[.])0+([0-9]+)(?=[.]|$)");
-    private static final Pattern V6 = Pattern.compile("[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
-
     private IpAddress() {}
 
     /** The bytes of an address whose numbers may have leading zeros, as old fields accept it. */
     public static byte @Nullable [] sloppy(String text) {
-        return bytes(LEADING_ZEROS.matcher(text).replaceAll("$1"));
+        return unmapped(GoIp.sloppy(text));
     }
 
     /**
@@ -83,13 +75,10 @@ public final class IpAddress {
 
     /** The bytes of an address in text; null if it isn't one. Never asks a name server. */
     public static byte @Nullable [] bytes(String text) {
-        if (!V4.matcher(text).matches() && !V6.matcher(text).matches()) {
-            return null;
-        }
-        try {
-            return InetAddress.ofLiteral(text).getAddress();
-        } catch (IllegalArgumentException e) {
-            return null;
-        }
+        return unmapped(GoIp.orNull(text));
+    }
+
+    private static byte @Nullable [] unmapped(byte @Nullable [] address) {
+        return address == null ? null : GoIp.unmapped(address);
     }
 }

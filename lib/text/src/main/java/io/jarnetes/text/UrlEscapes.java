@@ -1,0 +1,90 @@
+package io.jarnetes.text;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.util.HexFormat;
+
+/** Percent escapes, and the characters that Go allows without them in each part of a URL. */
+final class UrlEscapes {
+    private static final String IN_HOST = "!$&'()*+,;=:[]<>\"";
+    private static final String IN_PATH = "$&+,/:;=@";
+
+    /** Where a text stands; hosts and the zones of their addresses have stricter rules. */
+    enum Part {
+        HOST,
+        ZONE,
+        OTHER
+    }
+
+    private UrlEscapes() {}
+
+    /**
+     * @throws IllegalArgumentException with Go's message
+     */
+    static String decode(String text, Part part) {
+        return new String(bytes(text, part), UTF_8);
+    }
+
+    private static byte[] bytes(String text, Part part) {
+        byte[] in = text.getBytes(UTF_8);
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        for (int i = 0; i < in.length; i += in[i] == '%' ? 3 : 1) {
+            if (in[i] == '%') {
+                out.write(escaped(new String(in, i, Math.min(3, in.length - i), ISO_8859_1), part));
+            } else if (part == Part.OTHER || in[i] < 0 || isPlain(in[i], IN_HOST)) {
+                out.write(in[i]);
+            } else {
+                throw new IllegalArgumentException(
+                        "invalid character " + GoQuote.of(new byte[] {in[i]}) + " in host name");
+            }
+        }
+        return out.toByteArray();
+    }
+
+    private static int escaped(String escape, Part part) {
+        if (escape.length() == 3
+                && HexFormat.isHexDigit(escape.charAt(1))
+                && HexFormat.isHexDigit(escape.charAt(2))) {
+            int value = HexFormat.fromHexDigits(escape, 1, 3);
+            boolean allowed =
+                    switch (part) {
+                        case HOST -> value >= 0x80 || value == '%';
+                        case ZONE -> isPlain(value, IN_HOST + " %");
+                        case OTHER -> true;
+                    };
+            if (allowed) {
+                return value;
+            }
+        }
+        throw new IllegalArgumentException("invalid URL escape " + GoQuote.ofBytes(escape));
+    }
+
+    /** A path as it was written if that needs no more escapes, and otherwise escaped anew. */
+    static String path(String written) {
+        byte[] decoded = bytes(written, Part.OTHER);
+        if (written.chars().allMatch(c -> isPlain(c, IN_PATH + "!'()*[]%"))) {
+            return written;
+        }
+        StringBuilder path = new StringBuilder();
+        HexFormat hex = HexFormat.of().withUpperCase();
+        for (byte each : decoded) {
+            if (isPlain(each, IN_PATH)) {
+                path.append((char) each);
+            } else {
+                hex.toHexDigits(path.append('%'), each);
+            }
+        }
+        return path.toString();
+    }
+
+    /** Whether a character is unreserved (RFC 3986, section 2.3), or one of some others. */
+    static boolean isPlain(int c, String others) {
+        return c > 0
+                && c < 0x80
+                && (Character.isLetterOrDigit(c)
+                        || "-._~".indexOf(c) >= 0
+                        || others.indexOf(c) >= 0);
+    }
+}
