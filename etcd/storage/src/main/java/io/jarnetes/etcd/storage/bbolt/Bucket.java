@@ -150,19 +150,20 @@ public final class Bucket {
         if (child == null) {
             return false;
         }
-        child.freeAll();
+        child.freeAll(0);
         opened.remove(key);
         remove(key);
         return true;
     }
 
-    private void freeAll() {
+    private void freeAll(int depth) {
+        tx.db().requireDepth(depth);
         Cursor cursor = cursor();
         for (boolean on = cursor.first(); on; on = cursor.next()) {
             if (cursor.isBucket()) {
                 Bucket child = bucket(cursor.keyBytes());
                 if (child != null) {
-                    child.freeAll();
+                    child.freeAll(depth + 1);
                 }
             }
         }
@@ -281,7 +282,8 @@ public final class Bucket {
 
     private Node nodeOf(byte[] key) {
         Node node = rootNodeForWriting();
-        while (!node.leaf()) {
+        for (int depth = 0; !node.leaf(); depth++) {
+            tx.db().requireDepth(depth);
             node = node.childNode(node.childIndex(key), tx);
         }
         return node;

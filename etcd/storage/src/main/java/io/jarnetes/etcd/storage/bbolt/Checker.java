@@ -134,8 +134,10 @@ final class Checker {
         long root = value.get(Format.U64, 0);
         if (root != 0) {
             tree(root, depth + 1, null, null);
+        } else if (depth > Format.DEEPEST_TREE) {
+            report(name + ": bucket " + i + " is nested too deeply");
         } else {
-            elements(page.inlinePage(i), name + ", inline bucket " + i, depth, null, null);
+            elements(page.inlinePage(i), name + ", inline bucket " + i, depth + 1, null, null);
         }
     }
 
@@ -178,7 +180,7 @@ final class Checker {
         } catch (CorruptFileException e) {
             report(String.valueOf(e.getMessage()));
         } catch (IndexOutOfBoundsException e) {
-            report(what + " refers to bytes outside of its page: " + e.getMessage());
+            report(what + " refers to bytes outside of its page");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.storage.bbolt;
 
+import io.jarnetes.etcd.storage.disk.CorruptFileException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,10 @@ final class Compaction {
             copy(source.root(), List.of());
             tx().commit();
             open = null;
+        } catch (IllegalArgumentException e) {
+            // The copy refuses only keys that no sound file has.
+            throw new CorruptFileException(
+                    from.path(), 0, "a key is damaged: " + e.getMessage(), Page.ADVICE);
         } finally {
             if (open != null) {
                 open.close();
@@ -44,6 +49,7 @@ final class Compaction {
     }
 
     private void copy(Bucket source, List<byte[]> path) {
+        source.tx().db().requireDepth(path.size());
         Bucket target = at(path);
         if (source.sequence() != 0) {
             target.setSequence(source.sequence());

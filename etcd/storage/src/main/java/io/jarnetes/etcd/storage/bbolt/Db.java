@@ -53,7 +53,7 @@ public final class Db implements AutoCloseable {
         } catch (IndexOutOfBoundsException e) {
             file.close();
             throw new CorruptFileException(
-                    path, 0, "a page refers to bytes outside of it: " + e, Page.ADVICE);
+                    path, 0, "a page refers to bytes outside of it", Page.ADVICE);
         } catch (RuntimeException e) {
             file.close();
             throw e;

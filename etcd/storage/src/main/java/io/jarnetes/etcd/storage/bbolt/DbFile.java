@@ -110,10 +110,11 @@ final class DbFile {
                                         throw new CorruptFileException(
                                                 file.path(),
                                                 0,
-                                                "no valid meta page: the first one's "
+                                                "no valid meta page (page 0: "
                                                         + reason
-                                                        + ", the second one's "
-                                                        + other,
+                                                        + "; page 1: "
+                                                        + other
+                                                        + ")",
                                                 "this isn't a bbolt file, or it was damaged;"
                                                         + " restore it from a snapshot");
                             };
@@ -123,19 +124,18 @@ final class DbFile {
     }
 
     private static Meta.Result second(DiskFile file, Meta.Result first) {
-        if (first instanceof Meta.Good(Meta meta)) {
+        if (first instanceof Meta.Good(Meta meta) && meta.pageSize() > 0) {
             return readMeta(file, meta.pageSize());
         }
         // The page size is in the first meta page. If that one is damaged, try all places where the
         // second one can be.
-        Meta.Result result = new Meta.Bad("place is unknown");
         for (int shift = 9; shift <= LARGEST_PAGE_SHIFT; shift++) {
-            result = readMeta(file, 1L << shift);
+            Meta.Result result = readMeta(file, 1L << shift);
             if (result instanceof Meta.Good(Meta meta) && meta.pageSize() == 1 << shift) {
                 return result;
             }
         }
-        return result instanceof Meta.Good ? new Meta.Bad("place is wrong") : result;
+        return new Meta.Bad("not found at any page size");
     }
 
     private static Meta.Result readMeta(DiskFile file, long offset) {

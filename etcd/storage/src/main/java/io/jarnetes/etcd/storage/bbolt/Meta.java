@@ -39,22 +39,23 @@ record Meta(int pageSize, long root, long sequence, long freelist, long highWate
      */
     static Result read(MemorySegment page) {
         if (page.byteSize() < Format.PAGE_HEADER_BYTES + Format.META_BYTES) {
-            return new Bad("the file ends before its meta page does");
+            return new Bad("the file is too short");
         }
         MemorySegment body = page.asSlice(Format.PAGE_HEADER_BYTES, Format.META_BYTES);
         int magic = body.get(Format.U32, 0);
         if (magic != Format.MAGIC) {
-            return new Bad("magic is %08x, not %08x".formatted(magic, Format.MAGIC));
+            return new Bad("the magic number is %08x, not %08x".formatted(magic, Format.MAGIC));
         }
         int version = body.get(Format.U32, 4);
         if (version != Format.VERSION) {
-            return new Bad("format version is " + version + ", not " + Format.VERSION);
+            return new Bad("the format version is " + version + ", not " + Format.VERSION);
         }
         long stored = body.get(Format.U64, CHECKSUM_AT);
         long computed = checksum(body);
         if (stored != computed) {
             return new Bad(
-                    "checksum is %016x, its contents give %016x".formatted(stored, computed));
+                    "the checksum is %016x, but the contents give %016x"
+                            .formatted(stored, computed));
         }
         return new Good(
                 new Meta(

@@ -95,7 +95,11 @@ final class Page implements TreePart {
     }
 
     int valueSize(int i) {
-        return bytes.get(Format.U32, element(i) + 12);
+        int size = bytes.get(Format.U32, element(i) + 12);
+        if (size < 0 || size > bytes.byteSize()) {
+            throw corrupt(element(i), "the value of element " + i + " is larger than its page");
+        }
+        return size;
     }
 
     /** The offset in {@link #bytes()} of the value of leaf element {@code i}. */
@@ -103,7 +107,7 @@ final class Page implements TreePart {
         int keySize = keySize(i);
         int size = valueSize(i);
         long at = keyAt(i, keySize) + keySize;
-        if (size < 0 || at + size > bytes.byteSize()) {
+        if (at + size > bytes.byteSize()) {
             throw corrupt(element(i), "the value of element " + i + " goes beyond its page");
         }
         return at;
@@ -151,6 +155,9 @@ final class Page implements TreePart {
         if (page.flags != Format.LEAF) {
             throw page.corrupt(
                     0, "an inline bucket that isn't a leaf page, its flags are " + page.flags);
+        }
+        if (page.id() != 0) {
+            throw page.corrupt(0, "an inline bucket says that it is page " + page.id());
         }
         return page.requireTreePage();
     }

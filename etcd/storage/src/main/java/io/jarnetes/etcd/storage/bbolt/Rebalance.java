@@ -91,7 +91,8 @@ final class Rebalance {
      */
     private Node collapsed(Node root) {
         Node top = root;
-        while (!top.leaf() && top.count() == 1) {
+        for (int depth = 0; !top.leaf() && top.count() == 1; depth++) {
+            tx.db().requireDepth(depth);
             Node child = top.childNode(0, tx);
             child.parent = null;
             tx.free(top);
