@@ -31,6 +31,9 @@ public record Quantity(BigDecimal value, Format format, String text)
     private static final int NANO_DIGITS = 9;
     private static final int MAX_INT64_DIGITS = 18;
 
+    /** Converting digits takes quadratic time. Sums with the largest exponent have half as many. */
+    private static final int MAX_DIGITS = 20_000;
+
     /** The family of suffixes. */
     public enum Format {
         DECIMAL_SI,
@@ -70,27 +73,25 @@ public record Quantity(BigDecimal value, Format format, String text)
      */
     public static Quantity parse(String given) {
         Scan scan = new Scan(given);
-        Integer exponent = DECIMAL.get(scan.suffix);
-        Format format = Format.DECIMAL_SI;
-        if (exponent == null && BINARY.containsKey(scan.suffix)) {
-            format = Format.BINARY_SI;
-            exponent = BINARY.get(scan.suffix);
-        } else if (exponent == null) {
-            format = Format.DECIMAL_EXPONENT;
-            exponent = exponent(scan.suffix);
+        BigDecimal value = scan.value();
+        if (scan.keeps()) {
+            return new Quantity(value, scan.format, given);
         }
-        BigDecimal value = scan.number();
-        value =
-                format == Format.BINARY_SI
-                        ? value.multiply(new BigDecimal(BigInteger.TWO.pow(exponent)))
-                        : value.scaleByPowerOfTen(exponent);
-        if (scan.keeps(format, exponent)) {
-            return new Quantity(value, format, given);
+        if (scan.format == Format.BINARY_SI) {
+            value = value.min(MAX_BINARY).max(MAX_BINARY.negate());
         }
-        if (format == Format.BINARY_SI && value.compareTo(MAX_BINARY) > 0) {
-            value = MAX_BINARY;
+        if (scan.format == Format.DECIMAL_EXPONENT) {
+            // The canonical form moves zeros into the exponent, and must be readable too.
+            exponent("e" + Math.max(0, -value.stripTrailingZeros().scale() / 3 * 3));
         }
-        return of(value, format);
+        return of(value, scan.format);
+    }
+
+    /**
+     * Whether upstream holds a valid text's number in 64 bits and a scale, not as a big decimal.
+     */
+    public static boolean isCompact(String text) {
+        return new Scan(text).isCompact();
     }
 
     /**
@@ -98,7 +99,7 @@ public record Quantity(BigDecimal value, Format format, String text)
      * could need gigabytes.
      */
     private static int exponent(String suffix) {
-        if (!suffix.matches("[eE][+-]?[0-9]{1,4}")) {
+        if (!suffix.matches("[eE][+-]?0*[0-9]{1,4}")) {
             throw new NumberFormatException(WRONG_SUFFIX);
         }
         return Integer.parseInt(suffix.substring(1));
@@ -188,6 +189,8 @@ public record Quantity(BigDecimal value, Format format, String text)
         private final String num;
         private final String denom;
         private final String suffix;
+        private final Format format;
+        private final int exponent;
         private int at;
 
         Scan(String text) {
@@ -210,18 +213,30 @@ public record Quantity(BigDecimal value, Format format, String text)
             } else {
                 denom = "";
             }
+            suffix = rest();
+            format =
+                    DECIMAL.containsKey(suffix)
+                            ? Format.DECIMAL_SI
+                            : BINARY.containsKey(suffix)
+                                    ? Format.BINARY_SI
+                                    : Format.DECIMAL_EXPONENT;
+            Integer known = (format == Format.BINARY_SI ? BINARY : DECIMAL).get(suffix);
+            exponent = known != null ? known : exponent(suffix);
+        }
+
+        private String rest() {
             int start = at;
             while (at < text.length() && SUFFIX_LETTERS.indexOf(text.charAt(at)) >= 0) {
                 at++;
             }
-            if (at > start && at < text.length() && "+-".indexOf(text.charAt(at)) >= 0) {
+            if (at < text.length() && "+-".indexOf(text.charAt(at)) >= 0) {
                 at++;
             }
             digits();
             if (at < text.length()) {
                 throw new NumberFormatException(WRONG_FORM);
             }
-            suffix = text.substring(start);
+            return text.substring(start);
         }
 
         private String digits() {
@@ -232,24 +247,39 @@ public record Quantity(BigDecimal value, Format format, String text)
             return text.substring(start, at);
         }
 
-        BigDecimal number() {
-            BigDecimal number = new BigDecimal(new BigInteger(num + denom), denom.length());
-            return negative ? number.negate() : number;
+        BigDecimal value() {
+            boolean noDigits =
+                    num.equals("0")
+                            && denom.isEmpty()
+                            && text.lastIndexOf('0', text.length() - suffix.length() - 1) < 0;
+            if ((noDigits && !isCompact()) || num.length() + denom.length() > MAX_DIGITS) {
+                throw new NumberFormatException("unable to parse numeric part of quantity");
+            }
+            BigDecimal size = new BigDecimal(new BigInteger(num + denom), denom.length());
+            BigDecimal number = negative ? size.negate() : size;
+            return format == Format.BINARY_SI
+                    ? number.multiply(BigDecimal.valueOf(1L << exponent))
+                    : number.scaleByPowerOfTen(exponent);
+        }
+
+        boolean isCompact() {
+            return format == Format.BINARY_SI
+                    ? denom.isEmpty() && num.length() + exponent * 3 / 10 < 15
+                    : num.length() + denom.length() <= MAX_INT64_DIGITS
+                            && exponent - denom.length() >= -NANO_DIGITS;
         }
 
         /** Whether Go takes the text as canonical without looking closer. */
-        boolean keeps(Format format, int exponent) {
-            String shifted = num + denom;
-            if (format == Format.BINARY_SI) {
-                int precision = 15 - num.length() - exponent * 3 / 10 - 1;
-                return denom.isEmpty() && precision >= 0 && (Long.parseLong(shifted) & 7) != 0;
+        boolean keeps() {
+            if (!isCompact()) {
+                return false;
             }
-            int scale = exponent - denom.length();
-            return shifted.length() <= MAX_INT64_DIGITS
-                    && scale >= -NANO_DIGITS
-                    && scale % 3 == 0
-                    && !shifted.endsWith("000")
-                    && shifted.charAt(0) != '0';
+            String shifted = num + denom;
+            return format == Format.BINARY_SI
+                    ? (Long.parseLong(shifted) & 7) != 0
+                    : (exponent - denom.length()) % 3 == 0
+                            && !shifted.endsWith("000")
+                            && shifted.charAt(0) != '0';
         }
     }
 }

@@ -85,4 +85,13 @@ class QuantityTest {
         assertThat(Quantity.parse("1500m").isWhole()).isFalse();
         assertThat(Quantity.parse("1u").isWhole()).isFalse();
     }
+
+    @Test
+    void hugeNumbersAreCappedOrRefused() {
+        assertThat(Quantity.parse("-9Ei").text()).isEqualTo("-9223372036854775807");
+        assertThatThrownBy(() -> Quantity.parse("1000e9999"))
+                .hasMessage("unable to parse quantity's suffix");
+        assertThatThrownBy(() -> Quantity.parse("9".repeat(3_000_000)))
+                .hasMessage("unable to parse numeric part of quantity");
+    }
 }

@@ -51,6 +51,9 @@ final class DocumentParser {
             return root;
         } catch (MarkedYAMLException e) {
             throw YamlException.of(GoProblems.message(e));
+        } catch (NumberFormatException e) {
+            // SnakeYAML doesn't expect an escape that is cut off, or above 2^31.
+            throw YamlException.of("found invalid Unicode character escape code");
         } catch (YAMLException e) {
             throw YamlException.of(String.valueOf(e.getMessage()));
         }

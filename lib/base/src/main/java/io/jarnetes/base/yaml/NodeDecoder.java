@@ -26,12 +26,17 @@ final class NodeDecoder {
     private static final double SMALL_SHARE = 0.99;
     private static final double LARGE_SHARE = 0.10;
 
+    /** Go counts only values, so a long text and many aliases of it can stand for gigabytes. */
+    private static final int MAX_ALIASED_CHARACTERS = 8 << 20;
+
+    private static final String EXCESSIVE = "document contains excessive aliasing";
     private static final String MERGE = "tag:yaml.org,2002:merge";
 
     private final Set<YamlNode> open = Collections.newSetFromMap(new IdentityHashMap<>());
     private final List<String> twice = new ArrayList<>();
     private long decoded;
     private long aliased;
+    private long aliasedCharacters;
     private int aliases;
     private int depth;
 
@@ -43,7 +48,7 @@ final class NodeDecoder {
     @Nullable Object decode(YamlNode node) throws YamlException {
         count();
         return switch (node) {
-            case YamlNode.Scalar scalar -> Scalars.value(scalar);
+            case YamlNode.Scalar scalar -> scalar(scalar);
             case YamlNode.Alias alias -> {
                 enter(alias);
                 Object value = decode(alias.target());
@@ -69,6 +74,14 @@ final class NodeDecoder {
         };
     }
 
+    private @Nullable Object scalar(YamlNode.Scalar scalar) throws YamlException {
+        aliasedCharacters += aliases > 0 ? scalar.text().length() : 0;
+        if (aliasedCharacters > MAX_ALIASED_CHARACTERS) {
+            throw YamlException.of(EXCESSIVE);
+        }
+        return Scalars.value(scalar);
+    }
+
     /** Aliases can make the decoded value deeper than the text. */
     private void deeper() throws YamlException {
         if (++depth > Nesting.MAX_DEPTH) {
@@ -83,7 +96,7 @@ final class NodeDecoder {
             aliased++;
         }
         if (aliased > 100 && decoded > 1000 && (double) aliased / decoded > allowedShare()) {
-            throw YamlException.of("document contains excessive aliasing");
+            throw YamlException.of(EXCESSIVE);
         }
     }
 
@@ -120,7 +133,9 @@ final class NodeDecoder {
         for (int i = 0; i < content.size(); i += 2) {
             YamlNode value = content.get(i + 1);
             if (isMerge(content.get(i))) {
+                deeper();
                 merge(value, map);
+                depth--;
                 continue;
             }
             Object key = decode(content.get(i));

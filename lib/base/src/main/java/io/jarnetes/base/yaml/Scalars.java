@@ -2,8 +2,8 @@ package io.jarnetes.base.yaml;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.jarnetes.text.GoBase64;
 import java.math.BigInteger;
-import java.util.Base64;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -57,9 +57,11 @@ final class Scalars {
                             + "(?:Z|[-+]\\d\\d:\\d\\d)"
                             + "| ([01]?\\d|2[0-3]):[0-5]?\\d:[0-5]?\\d(?:\\.\\d+)?)?");
 
+    /** Longer numbers don't fit into 64 bits, and converting them takes quadratic time. */
     private static final Pattern WHOLE =
             Pattern.compile(
-                    "([-+]?)(?:0[xX]([0-9a-fA-F]+)|0[bB]([01]+)|0[oO]?([0-7]+)|(0|[1-9][0-9]*))");
+                    "([-+]?)(?:0[xX]0*([0-9a-fA-F]{1,16})|0[bB]0*([01]{1,64})"
+                            + "|0[oO]?0*([0-7]{1,22})|(0|[1-9][0-9]{0,19}))");
 
     private Scalars() {}
 
@@ -81,9 +83,7 @@ final class Scalars {
 
     private static String binary(String text) throws YamlException {
         try {
-            // Go's base64 decoder skips line ends, and nothing else.
-            String joined = text.replace("\n", "").replace("\r", "");
-            return new String(Base64.getDecoder().decode(joined), UTF_8);
+            return new String(GoBase64.decode(text), UTF_8);
         } catch (IllegalArgumentException e) {
             throw YamlException.of("!!binary value contains invalid base64 data");
         }

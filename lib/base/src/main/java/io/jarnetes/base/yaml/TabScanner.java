@@ -1,6 +1,5 @@
 package io.jarnetes.base.yaml;
 
-import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.scanner.Scanner;
@@ -22,13 +21,12 @@ final class TabScanner implements Scanner {
 
     private final StreamReader reader;
     private final Scanner scanner;
-    private final String text;
-    private int @Nullable [] characters;
+    private final int[] text;
     private int tabs;
 
     TabScanner(String text, LoaderOptions options) {
-        this.text = text;
-        this.reader = new StreamReader(text);
+        this.text = text.codePoints().toArray();
+        this.reader = new WholeTextReader(this.text);
         this.scanner = new ScannerImpl(reader, options);
     }
 
@@ -96,8 +94,8 @@ final class TabScanner implements Scanner {
         if (at < 0 || isLineEnd(at)) {
             return !isLineEnd(skipBlanks(tab)) || tab - at - 1 <= indentation(at);
         }
-        boolean alone = at == 0 || Character.isWhitespace(text()[at - 1]);
-        return alone && (text()[at] == '-' || text()[at] == '?');
+        boolean alone = at == 0 || Character.isWhitespace(text[at - 1]);
+        return alone && (text[at] == '-' || text[at] == '?');
     }
 
     /** The indentation of the last line before {@code end} that isn't empty. */
@@ -108,7 +106,7 @@ final class TabScanner implements Scanner {
             start--;
         }
         int first = start + 1;
-        while (first < last && text()[first] == ' ') {
+        while (first < last && text[first] == ' ') {
             first++;
         }
         return first - start - 1;
@@ -116,7 +114,7 @@ final class TabScanner implements Scanner {
 
     private int skipBack(int from, String characters) {
         int at = from;
-        while (at >= 0 && characters.indexOf(text()[at]) >= 0) {
+        while (at >= 0 && characters.indexOf(text[at]) >= 0) {
             at--;
         }
         return at;
@@ -124,21 +122,13 @@ final class TabScanner implements Scanner {
 
     private int skipBlanks(int from) {
         int at = from;
-        while (at < text().length && (text()[at] == ' ' || text()[at] == '\t')) {
+        while (at < text.length && (text[at] == ' ' || text[at] == '\t')) {
             at++;
         }
         return at;
     }
 
     private boolean isLineEnd(int at) {
-        return at >= text().length || text()[at] == '\n' || text()[at] == '\r';
-    }
-
-    /** Created when the first tab is refused, since few texts have any. */
-    private int[] text() {
-        if (characters == null) {
-            characters = text.codePoints().toArray();
-        }
-        return characters;
+        return at >= text.length || text[at] == '\n' || text[at] == '\r';
     }
 }

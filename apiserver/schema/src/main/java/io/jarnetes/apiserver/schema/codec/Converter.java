@@ -166,7 +166,7 @@ final class Converter {
                 if (!raw.isNumber()) {
                     throw mismatch(in, raw, "float64");
                 }
-                yield number(raw.doubleValue());
+                yield number(Scalars.finite(raw));
             }
             case BYTES -> {
                 if (!raw.isString()) {

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The current place of a conversion, and the unknown fields that it has met. */
 final class Problems {
-    /** Upstream reports no more unknown fields than this. */
-    private static final int LIMIT = 100;
+    /** Upstream reports no more unknown or duplicate fields than this. */
+    static final int LIMIT = 100;
 
     private static final int USUAL_DEPTH = 16;
 

@@ -70,12 +70,12 @@ final class ProtoDecoder {
             }
             return new Envelope(meta[0], meta[1], raw);
         } catch (IOException e) {
-            throw new DecodeException("the protobuf envelope is malformed: " + e.getMessage());
+            throw ProtoInput.malformed(e);
         }
     }
 
     private static void typeMeta(ByteString bytes, String[] meta) throws IOException {
-        CodedInputStream in = bytes.newCodedInput();
+        CodedInputStream in = ProtoInput.of(bytes);
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             int number = WireFormat.getTagFieldNumber(tag);
             if (number == 1 || number == 2) {
@@ -91,7 +91,7 @@ final class ProtoDecoder {
         try {
             struct(type, ByteString.copyFrom(raw), object);
         } catch (IOException e) {
-            throw new DecodeException(type.goName() + " is malformed protobuf: " + e.getMessage());
+            throw ProtoInput.malformed(e);
         }
         return object;
     }
@@ -99,12 +99,13 @@ final class ProtoDecoder {
     private void struct(TypeSchema type, ByteString bytes, ObjectNode object)
             throws IOException, DecodeException {
         enter();
-        CodedInputStream in = bytes.newCodedInput();
+        CodedInputStream in = ProtoInput.of(bytes);
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             int number = WireFormat.getTagFieldNumber(tag);
             FieldSchema field = type.numbered(number);
             String inline = type.inlines().get(number);
             if (field != null) {
+                ProtoInput.checkWireType(field, tag);
                 field(field, in, tag, object);
             } else if (inline != null) {
                 struct(schema.require(inline), in.readBytes(), object);
@@ -166,7 +167,7 @@ final class ProtoDecoder {
     }
 
     private static void strings(ByteString bytes, ArrayNode list) throws IOException {
-        CodedInputStream in = bytes.newCodedInput();
+        CodedInputStream in = ProtoInput.of(bytes);
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             if (WireFormat.getTagFieldNumber(tag) == 1) {
                 list.add(in.readString());
@@ -179,7 +180,7 @@ final class ProtoDecoder {
     private void entry(FieldSchema field, ByteString bytes, ObjectNode map)
             throws IOException, DecodeException {
         enter();
-        CodedInputStream in = bytes.newCodedInput();
+        CodedInputStream in = ProtoInput.of(bytes);
         String key = "";
         JsonNode value = field.shape() == Shape.MAP_OF_LISTS ? NODES.arrayNode() : NODES.nullNode();
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
@@ -263,11 +264,14 @@ final class ProtoDecoder {
 
     /** The fields of a small message, by number. */
     private static final class Parts {
+        /** Beyond all valid years, but within those that Java can hold. */
+        private static final long FAR_SECONDS = 1L << 40;
+
         private final Map<Integer, Long> numbers = new HashMap<>();
         private final Map<Integer, List<ByteString>> texts = new HashMap<>();
 
         Parts(ByteString bytes) throws IOException {
-            CodedInputStream in = bytes.newCodedInput();
+            CodedInputStream in = ProtoInput.of(bytes);
             for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
                 int number = WireFormat.getTagFieldNumber(tag);
                 switch (WireFormat.getTagWireType(tag)) {
@@ -298,12 +302,13 @@ final class ProtoDecoder {
         }
 
         /** An empty message is the zero time. */
-        @Nullable JsonNode time(boolean micro) {
+        @Nullable JsonNode time(boolean micro) throws DecodeException {
             if (numbers.isEmpty()) {
                 return null;
             }
-            Instant time = Instant.ofEpochSecond(number(1), number(2));
-            return NODES.stringNode(micro ? GoTime.micros(time) : GoTime.seconds(time));
+            long seconds = Math.clamp(number(1), -FAR_SECONDS, FAR_SECONDS);
+            return NODES.stringNode(
+                    GoTime.checked(Instant.ofEpochSecond(seconds, (int) number(2)), micro));
         }
 
         @Nullable JsonNode json() throws DecodeException {

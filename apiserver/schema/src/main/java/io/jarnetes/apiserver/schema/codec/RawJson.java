@@ -54,6 +54,8 @@ final class RawJson {
             return read;
         } catch (TooDeep e) {
             throw new DecodeException("invalid character '" + e.opening + "' exceeded max depth");
+        } catch (NumberFormatException e) {
+            throw new DecodeException("the exponent of a number is out of range");
         } catch (JacksonException e) {
             throw malformed(body);
         }
@@ -129,7 +131,7 @@ final class RawJson {
             String name = parser.currentName();
             path.add(name);
             JsonNode value = value(parser, parser.nextToken());
-            if (object.replace(name, value) != null) {
+            if (object.replace(name, value) != null && duplicates.size() < Problems.LIMIT) {
                 duplicates.add("duplicate field " + GoQuote.of(where()));
             }
             path.removeLast();

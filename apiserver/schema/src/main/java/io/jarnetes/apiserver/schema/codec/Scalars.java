@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.schema.codec;
 
 import io.jarnetes.kubemodel.Quantity;
+import io.jarnetes.text.GoBase64;
 import java.util.Base64;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -8,68 +9,16 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /** Values that have an UnmarshalJSON of their own in Go. */
 final class Scalars {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-    private static final String ALPHABET =
-            "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
     private Scalars() {}
 
     /** Standard base64; line breaks inside are dropped, as in Go. */
     static JsonNode bytes(String text) throws DecodeException {
-        String joined = text.replace("\r", "").replace("\n", "");
         try {
-            byte[] decoded = Base64.getDecoder().decode(joined);
-            if (joined.length() % 4 == 0) {
-                return NODES.stringNode(Base64.getEncoder().encodeToString(decoded));
-            }
+            return NODES.stringNode(Base64.getEncoder().encodeToString(GoBase64.decode(text)));
         } catch (IllegalArgumentException e) {
-            // Go's message follows below.
+            throw new DecodeException(String.valueOf(e.getMessage()));
         }
-        throw new DecodeException("illegal base64 data at input byte " + firstIllegal(text));
-    }
-
-    /** The byte that Go blames: one that doesn't belong there, or the start of an open group. */
-    private static int firstIllegal(String text) {
-        int inGroup = 0;
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '\n' || c == '\r') {
-                continue;
-            }
-            if (ALPHABET.indexOf(c) >= 0) {
-                inGroup = (inGroup + 1) % 4;
-            } else if (c != '=' || inGroup < 2) {
-                return i;
-            } else {
-                return afterPadding(text, i, inGroup);
-            }
-        }
-        return text.length() - inGroup;
-    }
-
-    /**
-     * A group of two letters needs two padding signs, one of three letters needs one, and nothing
-     * may follow.
-     */
-    private static int afterPadding(String text, int first, int inGroup) {
-        int next = skipLineEnds(text, first + 1);
-        if (inGroup == 2) {
-            if (next == text.length()) {
-                return next;
-            }
-            if (text.charAt(next) != '=') {
-                return next - 1;
-            }
-            next = skipLineEnds(text, next + 1);
-        }
-        return next;
-    }
-
-    private static int skipLineEnds(String text, int from) {
-        int at = from;
-        while (at < text.length() && (text.charAt(at) == '\n' || text.charAt(at) == '\r')) {
-            at++;
-        }
-        return at;
     }
 
     static JsonNode quantity(JsonNode raw) throws DecodeException {
@@ -89,9 +38,19 @@ final class Scalars {
             return raw;
         }
         return NODES.stringNode(
-                micro
-                        ? GoTime.micros(GoTime.parseMicro(text))
-                        : GoTime.seconds(GoTime.parse(text)));
+                GoTime.checked(micro ? GoTime.parseMicro(text) : GoTime.parse(text), micro));
+    }
+
+    /** JSON has no form for an infinite number, so nobody could read an object with one. */
+    static double finite(JsonNode number) throws DecodeException {
+        double value = number.numberValue().doubleValue();
+        if (!Double.isFinite(value)) {
+            throw new DecodeException(
+                    "json: cannot unmarshal number "
+                            + number.asString().replace("E+", "e")
+                            + " into Go value of type float64");
+        }
+        return value;
     }
 
     static JsonNode intOrString(JsonNode raw) throws DecodeException {

@@ -200,6 +200,7 @@ final class SchemaCodec implements TreeCodec {
     /** Custom resources keep every field; their keys are sorted, as Go's maps are. */
     private ObjectNode custom(ObjectNode object, Converter converter, Problems problems)
             throws DecodeException {
+        checkDoubles(object);
         ObjectNode sorted = (ObjectNode) GoJson.sorted(object);
         if (sorted.get("metadata") instanceof ObjectNode metadata) {
             problems.enter("metadata");
@@ -208,6 +209,15 @@ final class SchemaCodec implements TreeCodec {
             sorted.set("metadata", GoJson.sorted(typed));
         }
         return sorted;
+    }
+
+    private static void checkDoubles(JsonNode tree) throws DecodeException {
+        if (tree.isBigDecimal()) {
+            Scalars.finite(tree);
+        }
+        for (JsonNode child : tree) {
+            checkDoubles(child);
+        }
     }
 
     @Override

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -11,6 +13,8 @@ import tools.jackson.databind.JsonNode;
  * clients show them in that order; our parser finds all duplicate fields first.
  */
 final class StrictErrors {
+
+    private static final Pattern INDEX = Pattern.compile("\\[([0-9]{1,9})]");
 
     private StrictErrors() {}
 
@@ -72,9 +76,10 @@ final class StrictErrors {
                 }
                 place++;
             }
-            if (node.isArray() && rest.startsWith("[")) {
-                step = rest.substring(0, rest.indexOf(']') + 1);
-                place = Integer.parseInt(step, 1, step.length() - 1, 10);
+            Matcher index = INDEX.matcher(rest);
+            if (node.isArray() && index.lookingAt()) {
+                step = index.group();
+                place = Integer.parseInt(index.group(1));
                 next = node.path(place);
             }
             if (next == null) {

@@ -79,7 +79,7 @@ final class YamlWriter {
         private static final Pattern OTHER_READERS =
                 Pattern.compile(
                         "\\d{4}-\\d\\d?-\\d\\d?(?:[Tt ].*)?"
-                                + "|[-+]?\\d[\\d_]*(?::[0-5]?\\d)+(?:\\.\\d*)?");
+                                + "|[-+]?\\d[\\d_]*(?::[0-5]?\\d)++(?:\\.\\d*)?");
 
         private final Resolver resolver = new KubernetesResolver();
 

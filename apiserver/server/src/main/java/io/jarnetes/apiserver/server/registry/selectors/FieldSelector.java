@@ -119,8 +119,10 @@ public record FieldSelector(List<Term> terms) {
             if (c == '\\') {
                 i++;
                 if (i >= value.length() || "\\,=".indexOf(value.charAt(i)) < 0) {
+                    String escaped =
+                            i < value.length() ? Character.toString(value.codePointAt(i)) : "";
                     throw new SelectorException(
-                            "invalid field selector: invalid escape sequence: " + value);
+                            "invalid field selector: invalid escape sequence: \\" + escaped);
                 }
                 c = value.charAt(i);
             }

@@ -5,6 +5,7 @@ import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.Requirement;
 import io.jarnetes.kubemodel.Requirement.Operator;
 import io.jarnetes.text.GoQuote;
+import io.jarnetes.text.GoStrconv;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -19,6 +20,7 @@ public final class LabelSelectorParser {
 
     private static final String OPERATORS = "in, notin, =, ==, !=, gt, lt";
     private static final String SYMBOLS = "=!(),<>";
+    private static final String BLANKS = " \t\r\n";
 
     private final List<String> tokens;
     private int at;
@@ -31,7 +33,7 @@ public final class LabelSelectorParser {
      * @throws SelectorException in upstream's words
      */
     public static LabelSelector parse(String text) throws SelectorException {
-        return text.isBlank() ? LabelSelector.EVERYTHING : new LabelSelectorParser(text).parse();
+        return text.isEmpty() ? LabelSelector.EVERYTHING : new LabelSelectorParser(text).parse();
     }
 
     private LabelSelector parse() throws SelectorException {
@@ -120,6 +122,9 @@ public final class LabelSelectorParser {
         if (!open.equals("(")) {
             throw new SelectorException("found '" + open + "' expected: '('");
         }
+        if (!isWord(peek()) && !peek().equals(",") && !peek().equals(")")) {
+            throw new SelectorException("found '" + peek() + "', expected: ',', ')' or identifier");
+        }
         SortedSet<String> values = new TreeSet<>();
         String pending = "";
         while (true) {
@@ -157,7 +162,7 @@ public final class LabelSelectorParser {
         boolean number = operator == Operator.GREATER_THAN || operator == Operator.LESS_THAN;
         int i = 0;
         for (String value : values) {
-            if (number && !value.matches("[-+]?[0-9]+")) {
+            if (number && !isInteger(value)) {
                 throw new SelectorException(
                         "values["
                                 + i
@@ -181,6 +186,15 @@ public final class LabelSelectorParser {
         }
     }
 
+    private static boolean isInteger(String value) {
+        try {
+            GoStrconv.atoi(value);
+            return true;
+        } catch (NumberFormatException e) {
+            return false;
+        }
+    }
+
     private String peek() {
         return at < tokens.size() ? tokens.get(at) : "";
     }
@@ -200,7 +214,7 @@ public final class LabelSelectorParser {
         int i = 0;
         while (i < text.length()) {
             char c = text.charAt(i);
-            if (Character.isWhitespace(c)) {
+            if (BLANKS.indexOf(c) >= 0) {
                 i++;
             } else if (c == '=' || c == '!') {
                 int end = i + 1 < text.length() && text.charAt(i + 1) == '=' ? i + 2 : i + 1;
@@ -213,7 +227,7 @@ public final class LabelSelectorParser {
                 int end = i;
                 while (end < text.length()
                         && SYMBOLS.indexOf(text.charAt(end)) < 0
-                        && !Character.isWhitespace(text.charAt(end))) {
+                        && BLANKS.indexOf(text.charAt(end)) < 0) {
                     end++;
                 }
                 tokens.add(text.substring(i, end));
