@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.cel;
 
-import io.jarnetes.apiserver.server.cel.program.CostLimitException;
 import io.jarnetes.apiserver.server.cel.program.Program;
 import io.jarnetes.apiserver.server.cel.program.Variables;
 import io.jarnetes.apiserver.server.cel.types.DeclaredType;
+import io.jarnetes.apiserver.server.cel.values.CostLimitException;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import java.util.Objects;
 

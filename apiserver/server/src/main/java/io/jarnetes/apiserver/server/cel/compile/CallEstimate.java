@@ -242,6 +242,10 @@ record CallEstimate(
             case "list_flatten_int" ->
                     allocating(number(arguments.get(0), Long.MAX_VALUE), of(target));
             case "list_distinct" -> allocating(2, of(target).times(of(target)));
+            case "list_sets_contains_list", "list_sets_intersects_list" ->
+                    only(argument(0).times(argument(1)).plus(Span.ONE));
+            case "list_sets_equivalent_list" ->
+                    only(argument(0).times(argument(1)).times(2.0).plus(Span.ONE));
             default -> sorting();
         };
     }

@@ -40,11 +40,11 @@ final class FormatCheck {
                     new Rule(NUMBERS, "decimal clause can only be used on integers"),
                     "f",
                     new Rule(
-                            Set.of(CelKind.DOUBLE),
+                            Set.of(CelKind.DOUBLE, CelKind.STRING),
                             "fixed-point clause can only be used on doubles"),
                     "e",
                     new Rule(
-                            Set.of(CelKind.DOUBLE),
+                            Set.of(CelKind.DOUBLE, CelKind.STRING),
                             "scientific clause can only be used on doubles"),
                     "b",
                     new Rule(

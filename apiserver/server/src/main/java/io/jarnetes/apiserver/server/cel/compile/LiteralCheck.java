@@ -1,7 +1,5 @@
 package io.jarnetes.apiserver.server.cel.compile;
 
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelIssue;
 import dev.cel.common.CelSource;
@@ -11,8 +9,9 @@ import dev.cel.common.ast.CelExpr;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.CelTypes;
 import io.jarnetes.text.GoDuration;
-import java.time.DateTimeException;
-import java.time.OffsetDateTime;
+import io.jarnetes.text.GoTimestamp;
+import io.jarnetes.text.regexp.GoRegexp;
+import io.jarnetes.text.regexp.RegexpException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -135,18 +134,18 @@ final class LiteralCheck {
         try {
             switch (call.function()) {
                 case "duration" -> GoDuration.parse(text);
-                case "timestamp" -> OffsetDateTime.parse(text);
-                case "matches" -> Pattern.compile(text);
+                case "timestamp" -> GoTimestamp.parse(text, GoTimestamp.Layout.RFC3339);
+                case "matches" -> GoRegexp.compile(text);
                 case "find", "findAll" -> {
                     try {
-                        Pattern.compile(text);
-                    } catch (PatternSyntaxException e) {
+                        GoRegexp.compile(text);
+                    } catch (RegexpException e) {
                         this.expression = String.valueOf(e.getMessage());
                     }
                 }
                 default -> {}
             }
-        } catch (DateTimeException | IllegalArgumentException | PatternSyntaxException e) {
+        } catch (IllegalArgumentException e) {
             report(call.args().getFirst(), "invalid " + call.function() + " argument");
         }
     }

@@ -5,10 +5,11 @@ import static io.jarnetes.apiserver.server.cel.functions.Library.INT;
 import static io.jarnetes.apiserver.server.cel.functions.Library.STRING;
 
 import com.google.common.net.InetAddresses;
+import com.google.common.primitives.Longs;
 import dev.cel.common.types.CelType;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import io.jarnetes.apiserver.server.cel.values.Opaque;
-import io.jarnetes.apiserver.server.registry.validation.IpAddress;
+import io.jarnetes.text.GoIp;
 import io.jarnetes.text.GoQuote;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -132,7 +133,7 @@ final class Addresses {
                         "containsIP",
                         "cidr_contains_ip_string",
                         BOOL,
-                        a -> ((Cidr) a[0]).contains(ip((String) a[1])),
+                        a -> ((Cidr) a[0]).contains(operand((String) a[1])),
                         CIDR,
                         STRING)
                 .member(
@@ -177,22 +178,40 @@ final class Addresses {
     }
 
     private static Ip ip(String text) throws EvaluationException {
-        if (text.contains("%") && IpAddress.bytes(text.replaceFirst("%.+", "")) != null) {
-            throw new EvaluationException(
-                    "IP address " + GoQuote.of(text) + " with zone value is not allowed");
-        }
-        byte[] bytes = IpAddress.bytes(text);
-        if (bytes == null) {
+        byte[] bytes;
+        try {
+            bytes = GoIp.parse(text);
+        } catch (IllegalArgumentException e) {
             throw new EvaluationException(
                     "IP Address "
                             + GoQuote.of(text)
-                            + " parse error during conversion from string: ParseAddr("
-                            + GoQuote.of(text)
-                            + "): unable to parse IP");
+                            + " parse error during conversion from string: "
+                            + e.getMessage());
         }
-        if (bytes.length == V4_BYTES && text.contains(":")) {
+        if (text.contains("%")) {
             throw new EvaluationException(
-                    "IPv4-mapped IPv6 address " + GoQuote.of(text) + " is not allowed");
+                    "IP address " + GoQuote.of(text) + " with zone value is not allowed");
+        }
+        return notMapped(bytes, text, "");
+    }
+
+    /** In {@code containsIP}, upstream loses the reason why a text is invalid. */
+    private static Ip operand(String text) throws EvaluationException {
+        try {
+            return ip(text);
+        } catch (EvaluationException e) {
+            throw EvaluationException.noSuchOverload();
+        }
+    }
+
+    private static Ip notMapped(byte[] bytes, String text, String errorPrefix)
+            throws EvaluationException {
+        if (GoIp.unmapped(bytes).length != bytes.length) {
+            throw new EvaluationException(
+                    errorPrefix
+                            + "IPv4-mapped IPv6 address "
+                            + GoQuote.of(text)
+                            + " is not allowed");
         }
         return new Ip(address(bytes));
     }
@@ -208,24 +227,36 @@ final class Addresses {
     private static Cidr cidr(String text) throws EvaluationException {
         String failed = "network address parse error during conversion from string: ";
         int slash = text.lastIndexOf('/');
-        String reason = failed + failed + "netip.ParsePrefix(" + GoQuote.of(text) + "): ";
-        if (slash < 0) {
-            throw new EvaluationException(reason + "no '/'");
-        }
-        Ip ip;
         try {
-            ip = ip(text.substring(0, slash));
-        } catch (EvaluationException e) {
-            throw new EvaluationException(reason + e.getMessage());
+            if (slash < 0) {
+                throw new IllegalArgumentException("no '/'");
+            }
+            byte[] bytes = GoIp.parse(text.substring(0, slash));
+            if (text.lastIndexOf('%', slash) >= 0) {
+                throw new IllegalArgumentException("IPv6 zones cannot be present in a prefix");
+            }
+            int bits = prefixLength(text.substring(slash + 1), bytes.length * Byte.SIZE);
+            return new Cidr(notMapped(bytes, text, failed), bits);
+        } catch (IllegalArgumentException e) {
+            throw new EvaluationException(
+                    failed
+                            + failed
+                            + "netip.ParsePrefix("
+                            + GoQuote.of(text)
+                            + "): "
+                            + e.getMessage());
         }
-        String bits = text.substring(slash + 1);
-        if (!bits.matches("0|[1-9][0-9]{0,2}")) {
-            throw new EvaluationException(reason + "bad bits after slash: " + GoQuote.of(bits));
+    }
+
+    private static int prefixLength(String text, int max) {
+        Long bits = text.matches("0|[1-9][0-9]*") ? Longs.tryParse(text) : null;
+        if (bits == null) {
+            throw new IllegalArgumentException("bad bits after slash: " + GoQuote.of(text));
         }
-        if (Integer.parseInt(bits) > ip.size() * Byte.SIZE) {
-            throw new EvaluationException(reason + "prefix length out of range");
+        if (bits > max) {
+            throw new IllegalArgumentException("prefix length out of range");
         }
-        return new Cidr(ip, Integer.parseInt(bits));
+        return bits.intValue();
     }
 
     private static byte[] network(Ip ip, int bits) {

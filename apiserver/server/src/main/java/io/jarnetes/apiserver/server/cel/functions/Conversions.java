@@ -11,12 +11,11 @@ import io.jarnetes.apiserver.server.cel.values.Types;
 import io.jarnetes.apiserver.server.cel.values.Uint;
 import io.jarnetes.text.GoDuration;
 import io.jarnetes.text.GoStrconv;
+import io.jarnetes.text.GoTimestamp;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 
 /** Conversions between types, such as {@code int("1")}. */
 final class Conversions {
@@ -30,6 +29,7 @@ final class Conversions {
 
     static void addTo(Library library) {
         library.body("int", a -> whole(a[0]), A)
+                .global("int", "duration_to_int64", Library.INT, a -> whole(a[0]), Library.DURATION)
                 .body("uint", a -> unsigned(a[0]), A)
                 .body("double", a -> real(a[0]), A)
                 .body("bool", a -> bool(a[0]), A)
@@ -37,6 +37,14 @@ final class Conversions {
                 .body("string", a -> text(a[0]), A)
                 .body("timestamp", a -> timestamp(a[0]), A)
                 .body("duration", a -> duration(a[0]), A)
+
+                // Upstream declares this conversion, but it always fails.
+                .global(
+                        "duration",
+                        "int64_to_duration",
+                        Library.DURATION,
+                        a -> duration(a[0]),
+                        Library.INT)
                 .body("dyn", a -> a[0], A)
                 .body("type", a -> new TypeValue(Types.name(a[0])), A);
     }
@@ -53,7 +61,7 @@ final class Conversions {
             case Uint number -> throw new EvaluationException("integer overflow");
             case Double number when number > -MAX_LONG && number < MAX_LONG -> number.longValue();
             case Double number -> throw new EvaluationException("integer overflow");
-            case Instant time -> time.getEpochSecond();
+            case GoTimestamp time -> time.instant().getEpochSecond();
             case Duration duration -> duration.toNanos();
             case String text when text.matches("[+-]?[0-9]+") -> {
                 try {
@@ -92,7 +100,7 @@ final class Conversions {
             case Uint number -> number.toDouble();
             case String text -> {
                 try {
-                    yield Double.parseDouble(text);
+                    yield GoStrconv.parseFloat(text);
                 } catch (NumberFormatException e) {
                     throw unfit(value, "double");
                 }
@@ -142,7 +150,7 @@ final class Conversions {
             case Uint v -> v.toString();
             case Null v -> v.toString();
             case Double v -> Text.of(v);
-            case Instant v -> Text.of(v);
+            case GoTimestamp v -> Text.of(v);
             case Duration v -> Text.of(v);
             case TypeValue v -> v.toString();
             case Addresses.Ip v -> v.toString();
@@ -153,12 +161,17 @@ final class Conversions {
 
     private static Object timestamp(Object value) throws EvaluationException {
         return switch (value) {
-            case Instant time -> time;
-            case Long seconds -> inRange(Instant.ofEpochSecond(seconds));
+            case GoTimestamp time -> time;
+            case Long seconds ->
+                    inRange(
+                            new GoTimestamp(
+                                    Instant.ofEpochSecond(
+                                            Math.clamp(seconds, FIRST_SECOND - 1, LAST_SECOND + 1)),
+                                    0));
             case String text -> {
                 try {
-                    yield inRange(OffsetDateTime.parse(text).toInstant());
-                } catch (DateTimeException e) {
+                    yield inRange(GoTimestamp.parse(text, GoTimestamp.Layout.RFC3339));
+                } catch (IllegalArgumentException e) {
                     throw unfit(value, "google.protobuf.Timestamp");
                 }
             }
@@ -166,8 +179,9 @@ final class Conversions {
         };
     }
 
-    static Instant inRange(Instant time) throws EvaluationException {
-        if (time.getEpochSecond() < FIRST_SECOND || time.getEpochSecond() > LAST_SECOND) {
+    static GoTimestamp inRange(GoTimestamp time) throws EvaluationException {
+        long second = time.instant().getEpochSecond();
+        if (second < FIRST_SECOND || second > LAST_SECOND) {
             throw new EvaluationException("timestamp overflow");
         }
         return time;
@@ -176,7 +190,7 @@ final class Conversions {
     private static Object duration(Object value) throws EvaluationException {
         return switch (value) {
             case Duration duration -> duration;
-            case Long nanos -> Duration.ofNanos(nanos);
+
             case String text -> {
                 try {
                     yield GoDuration.parse(text);

@@ -1,63 +1,57 @@
 package io.jarnetes.apiserver.server.cel.functions;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.protobuf.ByteString;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import io.jarnetes.apiserver.server.cel.values.Null;
+import io.jarnetes.apiserver.server.cel.values.Ordering;
+import io.jarnetes.apiserver.server.cel.values.Sizes;
 import io.jarnetes.apiserver.server.cel.values.TypeValue;
 import io.jarnetes.apiserver.server.cel.values.Types;
 import io.jarnetes.apiserver.server.cel.values.Uint;
 import io.jarnetes.text.GoQuote;
 import io.jarnetes.text.GoStrconv;
+import io.jarnetes.text.GoTimestamp;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The function {@code format}: {@code "%s has %d".format([name, count])}. */
 final class Formatting {
 
     private static final int DEFAULT_PRECISION = 6;
     private static final int MAX_PRECISION_DIGITS = 3;
+    private static final Pattern CLAUSE = Pattern.compile("(?s)%(?:\\.([0-9]*))?(.?)");
+    private static final String BAD_PRECISION =
+            "could not parse formatting clause: error while parsing precision: ";
 
     private Formatting() {}
 
     static String format(String pattern, List<?> arguments) throws EvaluationException {
+        Sizes.checkWhole(arguments);
         StringBuilder text = new StringBuilder();
+        Matcher clause = CLAUSE.matcher(pattern);
         int next = 0;
-        for (int i = 0; i < pattern.length(); i++) {
-            char each = pattern.charAt(i);
-            if (each != '%') {
-                text.append(each);
-                continue;
-            }
-            i++;
-            if (i < pattern.length() && pattern.charAt(i) == '%') {
+        while (clause.find()) {
+            clause.appendReplacement(text, "");
+            if (clause.group().equals("%%")) {
                 text.append('%');
-                continue;
-            }
-            int precision = DEFAULT_PRECISION;
-            if (i < pattern.length() && pattern.charAt(i) == '.') {
-                int end = i + 1;
-                while (end < pattern.length() && Character.isDigit(pattern.charAt(end))) {
-                    end++;
-                }
-                precision = precision(pattern.substring(i + 1, end));
-                i = end;
-            }
-            if (i >= pattern.length()) {
-                throw new EvaluationException("unexpected end of string");
-            }
-            if (next >= arguments.size()) {
+            } else if (next < arguments.size()) {
+                text.append(clause(clause.group(1), clause.group(2), arguments.get(next++)));
+            } else {
                 throw new EvaluationException("index " + next + " out of range");
             }
-            text.append(clause(pattern.charAt(i), precision, arguments.get(next)));
-            next++;
+            Sizes.checkCharacters(text.length());
         }
-        return text.toString();
+        return clause.appendTail(text).toString();
     }
 
     private static int precision(String digits) throws EvaluationException {
@@ -70,18 +64,27 @@ final class Formatting {
             return Integer.parseInt(digits);
         } catch (NumberFormatException e) {
             throw new EvaluationException(
-                    "error while parsing precision: error while converting precision to integer: "
+                    BAD_PRECISION
+                            + "error while converting precision to integer: "
                             + GoStrconv.syntaxError("Atoi", digits));
         }
     }
 
-    private static String clause(char verb, int precision, Object value)
+    private static String clause(@Nullable String digits, String letter, Object value)
             throws EvaluationException {
+        if (letter.isEmpty()) {
+            throw new EvaluationException(
+                    digits == null
+                            ? "unexpected end of string"
+                            : BAD_PRECISION + "could not find end of precision specifier");
+        }
+        int precision = digits == null ? DEFAULT_PRECISION : precision(digits);
+        char verb = (char) Byte.toUnsignedInt(letter.getBytes(UTF_8)[0]);
         return switch (verb) {
             case 's' -> shown(value);
             case 'd' -> decimal(value);
-            case 'f' -> String.format(Locale.ROOT, "%,." + precision + "f", real(value, "fixed"));
-            case 'e' -> scientific(precision, real(value, "scientific"));
+            case 'f' -> DoubleClauses.fixed(real(value, "fixed-point"), precision);
+            case 'e' -> DoubleClauses.scientific(real(value, "scientific"), precision);
             case 'b' -> binary(value);
             case 'x' -> hex(value);
             case 'X' -> hex(value).toUpperCase(Locale.ROOT);
@@ -105,7 +108,7 @@ final class Formatting {
             case String v -> v;
             case Double v -> Conversions.text(v);
             case ByteString v -> Conversions.text(v);
-            case Instant v -> Conversions.text(v);
+            case GoTimestamp v -> Conversions.text(v);
             case Duration v -> Conversions.text(v);
             case TypeValue v -> v.toString();
             default ->
@@ -130,7 +133,7 @@ final class Formatting {
     }
 
     private static String map(Map<?, ?> map) throws EvaluationException {
-        Map<String, String> sorted = new TreeMap<>();
+        Map<String, String> sorted = new TreeMap<>(Ordering::texts);
         for (Map.Entry<?, ?> each : map.entrySet()) {
             sorted.put(inner(each.getKey()), inner(each.getValue()));
         }
@@ -144,12 +147,9 @@ final class Formatting {
         return switch (value) {
             case String text -> GoQuote.of(text);
             case ByteString bytes -> "b" + GoQuote.of(bytes.toStringUtf8());
-            case Instant time -> "timestamp(" + GoQuote.of(shown(time)) + ")";
+            case GoTimestamp time -> "timestamp(" + GoQuote.of(shown(time)) + ")";
             case Duration duration -> "duration(" + GoQuote.of(shown(duration)) + ")";
-            case Double number ->
-                    Double.isNaN(number) || Double.isInfinite(number)
-                            ? GoQuote.of(number.toString())
-                            : String.format(Locale.ROOT, "%." + DEFAULT_PRECISION + "f", number);
+            case Double number -> DoubleClauses.literal(number);
             default -> shown(value);
         };
     }
@@ -165,12 +165,11 @@ final class Formatting {
         if (value instanceof Double number) {
             return number;
         }
-        String what = clause.equals("fixed") ? "fixed-point" : clause;
-        throw unfit(what + " clause can only be used on doubles", value);
-    }
-
-    private static String scientific(int precision, double value) {
-        return String.format(Locale.ROOT, "%." + precision + "e", value);
+        if (value instanceof String text
+                && List.of("NaN", "Infinity", "-Infinity").contains(text)) {
+            return Double.parseDouble(text);
+        }
+        throw unfit(clause + " clause can only be used on doubles", value);
     }
 
     private static String binary(Object value) throws EvaluationException {

@@ -22,6 +22,7 @@ public final class Functions {
         Conversions.addTo(library);
         TimeFunctions.addTo(library);
         TextFunctions.addTo(library);
+        RegexpFunctions.addTo(library);
         ListFunctions.addTo(library);
         OptionalFunctions.addTo(library);
         Quantities.addTo(library);

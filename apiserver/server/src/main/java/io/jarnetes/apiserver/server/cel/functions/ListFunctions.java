@@ -17,6 +17,7 @@ import dev.cel.common.types.SimpleType;
 import io.jarnetes.apiserver.server.cel.values.Equality;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import io.jarnetes.apiserver.server.cel.values.Ordering;
+import io.jarnetes.apiserver.server.cel.values.Sizes;
 import io.jarnetes.apiserver.server.cel.values.Uint;
 import java.time.Duration;
 import java.util.AbstractList;
@@ -143,7 +144,7 @@ final class ListFunctions {
                         "lists.range",
                         "lists_range",
                         ListType.create(INT),
-                        a -> new Range(TextFunctions.number(a, 0)),
+                        a -> new Range(Math.clamp((Long) a[0], 0, Integer.MAX_VALUE)),
                         INT)
                 .member("reverse", "list_reverse", LIST, a -> ((List<?>) a[0]).reversed(), LIST)
                 .member("distinct", "list_distinct", LIST, a -> distinct((List<?>) a[0]), LIST);
@@ -185,7 +186,7 @@ final class ListFunctions {
         private final int size;
 
         Range(int size) {
-            this.size = Math.max(0, size);
+            this.size = size;
         }
 
         @Override
@@ -206,7 +207,7 @@ final class ListFunctions {
     private static boolean isSorted(List<?> list) throws EvaluationException {
         Object last = null;
         for (Object item : list) {
-            if (last != null && Ordering.compare(last, item) > 0) {
+            if (last != null && isBefore(item, last)) {
                 return false;
             }
             last = item;
@@ -214,10 +215,16 @@ final class ListFunctions {
         return true;
     }
 
+    private static boolean isBefore(Object left, Object right) throws EvaluationException {
+        return !Operators.isNan(left)
+                && !Operators.isNan(right)
+                && Ordering.compare(left, right) < 0;
+    }
+
     private static Object extreme(String name, List<?> list, int sign) throws EvaluationException {
         Object best = null;
         for (Object item : list) {
-            if (best == null || Ordering.compare(item, best) * sign > 0) {
+            if (best == null || (sign < 0 ? isBefore(item, best) : isBefore(best, item))) {
                 best = item;
             }
         }
@@ -240,7 +247,8 @@ final class ListFunctions {
         if (list.isEmpty()) {
             return zero;
         }
-        Object sum = list.getFirst();
+        // Upstream begins at zero, which takes the sign from -0.0.
+        Object sum = list.getFirst() instanceof Double first ? first + 0.0 : list.getFirst();
         for (Object item : list.subList(1, list.size())) {
             sum = PLUS.call(sum, item);
         }
@@ -282,6 +290,7 @@ final class ListFunctions {
             } else {
                 flat.add(item);
             }
+            Sizes.checkElements(flat.size());
         }
         return flat;
     }
@@ -314,7 +323,12 @@ final class ListFunctions {
         }
         order.sort((left, right) -> {
             try {
-                return Ordering.compare(keys.get(left), keys.get(right));
+                Object one = keys.get(left);
+                Object other = keys.get(right);
+                // Java's sort fails without a total order.
+                return Operators.isNan(one) && Operators.isNan(other)
+                        ? 0
+                        : Ordering.compare(one, other);
             } catch (EvaluationException e) {
                 throw new IllegalStateException("keys were compared before", e);
             }

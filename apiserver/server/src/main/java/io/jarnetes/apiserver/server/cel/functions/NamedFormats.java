@@ -5,27 +5,22 @@ import static io.jarnetes.apiserver.server.cel.functions.Library.STRINGS;
 
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.OptionalType;
-import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import io.jarnetes.apiserver.server.cel.values.Opaque;
+import io.jarnetes.apiserver.server.formats.StringFormats;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
-import java.time.DateTimeException;
-import java.time.LocalDate;
-import java.time.OffsetDateTime;
-import java.util.Base64;
+import io.jarnetes.text.GoUrl;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /** Kubernetes' formats of names and other texts: {@code format.dns1123Label()}. */
 public final class NamedFormats {
 
     private static final String NAME = "kubernetes.NamedFormat";
     private static final CelType FORMAT = Library.opaque(NAME);
-    private static final Pattern UUID =
-            Pattern.compile("(?i)[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}");
+
     private static final int LABEL_COST = 30;
     private static final int NAME_COST = 60;
 
@@ -56,14 +51,10 @@ public final class NamedFormats {
         add(all, "dns1035LabelPrefix", LABEL_COST, prefix(NameRules::dns1035Label));
         add(all, "labelValue", 40, NameRules::labelValue);
         add(all, "uri", 1103, NamedFormats::uri);
-        add(
-                all,
-                "uuid",
-                70,
-                text -> complain(UUID.matcher(text).matches(), "does not match the UUID format"));
-        add(all, "byte", 84, text -> parsed(Base64.getDecoder()::decode, text, "invalid base64"));
-        add(all, "date", 70, text -> parsed(LocalDate::parse, text, "invalid date"));
-        add(all, "datetime", 70, text -> parsed(OffsetDateTime::parse, text, "invalid datetime"));
+        add(all, "uuid", 70, ofSchemas("uuid", "does not match the UUID format"));
+        add(all, "byte", 84, ofSchemas("byte", "invalid base64"));
+        add(all, "date", 70, ofSchemas("date", "invalid date"));
+        add(all, "datetime", 70, ofSchemas("datetime", "invalid datetime"));
         return all;
     }
 
@@ -106,24 +97,16 @@ public final class NamedFormats {
                                 : text);
     }
 
-    private static List<String> complain(boolean fits, String complaint) {
-        return fits ? List.of() : List.of(complaint);
-    }
-
-    private static List<String> parsed(Function<String, ?> parser, String text, String complaint) {
-        try {
-            return complain(parser.apply(text) != null, complaint);
-        } catch (DateTimeException | IllegalArgumentException e) {
-            return List.of(complaint);
-        }
+    private static Function<String, List<String>> ofSchemas(String format, String complaint) {
+        return text -> StringFormats.holds(format, text) ? List.of() : List.of(complaint);
     }
 
     private static List<String> uri(String text) {
         try {
-            Urls.check(text);
+            GoUrl.parseRequestUri(text);
             return List.of();
-        } catch (EvaluationException e) {
-            return List.of(e.getMessage().replaceFirst("^URL parse error[^:]*: ", ""));
+        } catch (IllegalArgumentException e) {
+            return List.of(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -67,7 +67,7 @@ final class Operators {
         return Ordering.compare(left, right);
     }
 
-    private static boolean isNan(Object value) {
+    static boolean isNan(Object value) {
         return value instanceof Double number && Double.isNaN(number);
     }
 

@@ -53,9 +53,14 @@ final class OptionalFunctions {
         return optional.get();
     }
 
-    private static List<Object> present(List<?> list) {
+    private static List<Object> present(List<?> list) throws EvaluationException {
         List<Object> present = new ArrayList<>();
-        list.forEach(each -> ((Optional<?>) each).ifPresent(present::add));
+        for (Object each : list) {
+            if (!(each instanceof Optional<?> optional)) {
+                throw EvaluationException.noSuchOverload();
+            }
+            optional.ifPresent(present::add);
+        }
         return present;
     }
 

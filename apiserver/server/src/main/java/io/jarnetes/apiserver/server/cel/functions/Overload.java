@@ -8,8 +8,8 @@ import io.jarnetes.apiserver.server.cel.values.Null;
 import io.jarnetes.apiserver.server.cel.values.Opaque;
 import io.jarnetes.apiserver.server.cel.values.TypeValue;
 import io.jarnetes.apiserver.server.cel.values.Uint;
+import io.jarnetes.text.GoTimestamp;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +55,7 @@ record Overload(String id, List<CelType> parameters, Body body) {
             case MAP -> value instanceof Map<?, ?> && type instanceof MapType;
             case NULL_TYPE -> value instanceof Null;
             case STRING -> value instanceof String;
-            case TIMESTAMP -> value instanceof Instant;
+            case TIMESTAMP -> value instanceof GoTimestamp;
             case TYPE -> value instanceof TypeValue;
             case UINT -> value instanceof Uint;
             case OPAQUE ->

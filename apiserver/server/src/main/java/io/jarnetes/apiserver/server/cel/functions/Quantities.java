@@ -7,32 +7,12 @@ import static io.jarnetes.apiserver.server.cel.functions.Library.STRING;
 
 import dev.cel.common.types.CelType;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
-import io.jarnetes.apiserver.server.cel.values.Opaque;
-import io.jarnetes.kubemodel.Quantity;
 import java.math.BigDecimal;
 
 /** Amounts such as {@code quantity("1.5Gi")}. */
 final class Quantities {
 
-    private static final String NAME = "kubernetes.Quantity";
-    private static final CelType QUANTITY = Library.opaque(NAME);
-
-    /** Amounts are equal by value, however they are written. */
-    private record Amount(BigDecimal value) implements Opaque {
-
-        static Amount of(BigDecimal value) {
-            return new Amount(value.signum() == 0 ? BigDecimal.ZERO : value.stripTrailingZeros());
-        }
-
-        @Override
-        public String typeName() {
-            return NAME;
-        }
-
-        boolean isInteger() {
-            return value.scale() <= 0 && value.toBigInteger().bitLength() < Long.SIZE;
-        }
-    }
+    private static final CelType QUANTITY = Library.opaque(Amount.TYPE);
 
     private Quantities() {}
 
@@ -56,7 +36,7 @@ final class Quantities {
                         "asApproximateFloat",
                         "quantity_get_float",
                         DOUBLE,
-                        a -> value(a[0]).doubleValue(),
+                        a -> ((Amount) a[0]).approximate(),
                         QUANTITY)
                 .member(
                         "isGreaterThan",
@@ -87,28 +67,28 @@ final class Quantities {
                         "add",
                         "quantity_add",
                         QUANTITY,
-                        a -> Amount.of(value(a[0]).add(value(a[1]))),
+                        a -> ((Amount) a[0]).plus((Amount) a[1]),
                         QUANTITY,
                         QUANTITY)
                 .member(
                         "add",
                         "quantity_add_int",
                         QUANTITY,
-                        a -> Amount.of(value(a[0]).add(BigDecimal.valueOf((Long) a[1]))),
+                        a -> ((Amount) a[0]).plus(Amount.of((Long) a[1])),
                         QUANTITY,
                         INT)
                 .member(
                         "sub",
                         "quantity_sub",
                         QUANTITY,
-                        a -> Amount.of(value(a[0]).subtract(value(a[1]))),
+                        a -> ((Amount) a[0]).plus(((Amount) a[1]).negated()),
                         QUANTITY,
                         QUANTITY)
                 .member(
                         "sub",
                         "quantity_sub_int",
                         QUANTITY,
-                        a -> Amount.of(value(a[0]).subtract(BigDecimal.valueOf((Long) a[1]))),
+                        a -> ((Amount) a[0]).plus(Amount.of((Long) a[1]).negated()),
                         QUANTITY,
                         INT);
     }
@@ -123,7 +103,7 @@ final class Quantities {
 
     private static Amount parse(String text) throws EvaluationException {
         try {
-            return Amount.of(Quantity.parse(text).value());
+            return Amount.parse(text);
         } catch (NumberFormatException e) {
             throw new EvaluationException(String.valueOf(e.getMessage()));
         }

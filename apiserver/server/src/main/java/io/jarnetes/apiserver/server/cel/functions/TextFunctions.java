@@ -5,11 +5,10 @@ import static io.jarnetes.apiserver.server.cel.functions.Library.INT;
 import static io.jarnetes.apiserver.server.cel.functions.Library.STRING;
 import static io.jarnetes.apiserver.server.cel.functions.Library.STRINGS;
 
-import com.google.re2j.Matcher;
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
+import com.google.common.base.CharMatcher;
 import dev.cel.common.types.ListType;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
+import io.jarnetes.apiserver.server.cel.values.Sizes;
 import io.jarnetes.apiserver.server.cel.values.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,20 +17,18 @@ import java.util.Locale;
 /** Searching, cutting and joining texts. Positions count code points, as everywhere in CEL. */
 final class TextFunctions {
 
+    /** Unicode's white space, which unlike Java's includes the spaces that don't break. */
+    private static final CharMatcher SPACE = CharMatcher.whitespace();
+
     private TextFunctions() {}
 
     static void addTo(Library library) {
         library.body("contains", a -> text(a, 0).contains(text(a, 1)), STRING, STRING)
                 .body("startsWith", a -> text(a, 0).startsWith(text(a, 1)), STRING, STRING)
-                .body("endsWith", a -> text(a, 0).endsWith(text(a, 1)), STRING, STRING)
-                .body(
-                        "matches",
-                        a -> pattern(text(a, 1)).matcher(text(a, 0)).find(),
-                        STRING,
-                        STRING);
+                .body("endsWith", a -> text(a, 0).endsWith(text(a, 1)), STRING, STRING);
         changes(library);
         positions(library);
-        expressions(library);
+
         library.member("join", "list_join", STRING, a -> join((List<?>) a[0], ""), STRINGS)
                 .member(
                         "join",
@@ -60,12 +57,8 @@ final class TextFunctions {
         return (String) arguments[index];
     }
 
-    static int number(Object[] arguments, int index) throws EvaluationException {
-        long number = (Long) arguments[index];
-        if (number != (int) number) {
-            throw new EvaluationException("index out of range: " + number);
-        }
-        return (int) number;
+    private static long number(Object[] arguments, int index) {
+        return (Long) arguments[index];
     }
 
     private static void changes(Library library) {
@@ -81,12 +74,12 @@ final class TextFunctions {
                         STRING,
                         a -> ascii(text(a, 0), true),
                         STRING)
-                .member("trim", "string_trim", STRING, a -> text(a, 0).strip(), STRING)
+                .member("trim", "string_trim", STRING, a -> SPACE.trimFrom(text(a, 0)), STRING)
                 .member(
                         "replace",
                         "string_replace_string_string",
                         STRING,
-                        a -> text(a, 0).replace(text(a, 1), text(a, 2)),
+                        a -> replace(text(a, 0), text(a, 1), text(a, 2), -1),
                         STRING,
                         STRING,
                         STRING)
@@ -128,7 +121,11 @@ final class TextFunctions {
                         "substring",
                         "string_substring_int",
                         STRING,
-                        a -> substring(text(a, 0), number(a, 1), length(text(a, 0))),
+                        a ->
+                                substring(
+                                        text(a, 0),
+                                        number(a, 1),
+                                        Math.max(number(a, 1), length(text(a, 0)))),
                         STRING,
                         INT)
                 .member(
@@ -171,50 +168,6 @@ final class TextFunctions {
                         INT);
     }
 
-    private static void expressions(Library library) {
-        library.member(
-                        "find",
-                        "string_find_string",
-                        STRING,
-                        a -> findAll(text(a, 0), text(a, 1), 1).stream().findFirst().orElse(""),
-                        STRING,
-                        STRING)
-                .member(
-                        "findAll",
-                        "string_find_all_string",
-                        STRINGS,
-                        a -> findAll(text(a, 0), text(a, 1), -1),
-                        STRING,
-                        STRING)
-                .member(
-                        "findAll",
-                        "string_find_all_string_int",
-                        STRINGS,
-                        a -> findAll(text(a, 0), text(a, 1), (Long) a[2]),
-                        STRING,
-                        STRING,
-                        INT);
-    }
-
-    /** Compiles a regular expression of RE2, which takes time linear in the text. */
-    static Pattern pattern(String expression) throws EvaluationException {
-        try {
-            return Pattern.compile(expression);
-        } catch (PatternSyntaxException e) {
-            throw new EvaluationException(String.valueOf(e.getMessage()));
-        }
-    }
-
-    private static List<String> findAll(String text, String expression, long limit)
-            throws EvaluationException {
-        List<String> found = new ArrayList<>();
-        Matcher matcher = pattern(expression).matcher(text);
-        while ((limit < 0 || found.size() < limit) && matcher.find()) {
-            found.add(matcher.group());
-        }
-        return found;
-    }
-
     private static int length(String text) {
         return text.codePointCount(0, text.length());
     }
@@ -224,31 +177,31 @@ final class TextFunctions {
         return index < 0 ? -1 : text.codePointCount(0, index);
     }
 
-    private static String charAt(String text, int index) throws EvaluationException {
+    private static String charAt(String text, long index) throws EvaluationException {
         int length = length(text);
         check(index, length);
         return index == length ? "" : substring(text, index, index + 1);
     }
 
-    private static void check(int index, int length) throws EvaluationException {
+    private static void check(long index, int length) throws EvaluationException {
         if (index < 0 || index > length) {
             throw new EvaluationException("index out of range: " + index);
         }
     }
 
-    private static String substring(String text, int from, int to) throws EvaluationException {
+    private static String substring(String text, long from, long to) throws EvaluationException {
         int length = length(text);
-        if (from > to && to != length) {
+        if (from > to) {
             throw new EvaluationException(
                     "invalid substring range. start: " + from + ", end: " + to);
         }
         check(from, length);
         check(to, length);
-        int start = text.offsetByCodePoints(0, from);
-        return text.substring(start, text.offsetByCodePoints(start, to - from));
+        int start = text.offsetByCodePoints(0, (int) from);
+        return text.substring(start, text.offsetByCodePoints(start, (int) (to - from)));
     }
 
-    private static long indexOf(String text, String wanted, int from) throws EvaluationException {
+    private static long indexOf(String text, String wanted, long from) throws EvaluationException {
         if (wanted.isEmpty()) {
             return from;
         }
@@ -258,10 +211,10 @@ final class TextFunctions {
         if (from >= length(text)) {
             return -1;
         }
-        return position(text, text.indexOf(wanted, text.offsetByCodePoints(0, from)));
+        return position(text, text.indexOf(wanted, text.offsetByCodePoints(0, (int) from)));
     }
 
-    private static long lastIndexOf(String text, String wanted, int from)
+    private static long lastIndexOf(String text, String wanted, long from)
             throws EvaluationException {
         if (wanted.isEmpty()) {
             return from;
@@ -272,7 +225,7 @@ final class TextFunctions {
         if (from >= length(text)) {
             return -1;
         }
-        return position(text, text.lastIndexOf(wanted, text.offsetByCodePoints(0, from)));
+        return position(text, text.lastIndexOf(wanted, text.offsetByCodePoints(0, (int) from)));
     }
 
     private static String ascii(String text, boolean upper) {
@@ -291,17 +244,16 @@ final class TextFunctions {
         return changed.toString();
     }
 
-    private static String replace(String text, String old, String with, long limit) {
-        if (limit < 0) {
-            return text.replace(old, with);
-        }
+    private static String replace(String text, String old, String with, long limit)
+            throws EvaluationException {
         StringBuilder replaced = new StringBuilder();
         int at = 0;
-        for (long done = 0; done < limit; done++) {
+        for (long done = 0; limit < 0 || done < limit; done++) {
             int found = old.isEmpty() && done > 0 ? next(text, at) : text.indexOf(old, at);
             if (found < 0) {
                 break;
             }
+            Sizes.checkCharacters((long) replaced.length() + with.length());
             replaced.append(text, at, found).append(with);
             at = found + old.length();
         }
@@ -312,7 +264,8 @@ final class TextFunctions {
         return at < text.length() ? text.offsetByCodePoints(at, 1) : -1;
     }
 
-    private static List<String> split(String text, String separator, long limit) {
+    private static List<String> split(String text, String separator, long limit)
+            throws EvaluationException {
         if (limit == 0) {
             return List.of();
         }
@@ -327,6 +280,7 @@ final class TextFunctions {
                 break;
             }
             parts.add(text.substring(at, found));
+            Sizes.checkElements(parts.size());
             at = found + separator.length();
         }
         if (!separator.isEmpty() || at < text.length()) {
@@ -340,8 +294,10 @@ final class TextFunctions {
         String before = "";
         for (Object item : items) {
             if (!(item instanceof String text)) {
+                Sizes.checkWhole(item);
                 throw new EvaluationException("join: invalid input: " + Text.of(item));
             }
+            Sizes.checkCharacters((long) joined.length() + before.length() + text.length());
             joined.append(before).append(text);
             before = separator;
         }

@@ -5,12 +5,15 @@ import static io.jarnetes.apiserver.server.cel.functions.Library.STRING;
 import static io.jarnetes.apiserver.server.cel.functions.Library.TIMESTAMP;
 
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
-import java.time.DateTimeException;
+import io.jarnetes.text.GoDuration;
+import io.jarnetes.text.GoStrconv;
+import io.jarnetes.text.GoTimestamp;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
+import java.time.zone.ZoneRulesProvider;
 import java.util.function.ToIntFunction;
 
 /** Parts of times and durations, and arithmetic with them. */
@@ -18,63 +21,117 @@ final class TimeFunctions {
 
     private static final int DAYS_OF_WEEK = 7;
     private static final int NANOS_OF_MILLI = 1_000_000;
+    private static final Duration SHORTEST = Duration.ofNanos(Long.MIN_VALUE);
+    private static final Duration LONGEST = Duration.ofNanos(Long.MAX_VALUE);
 
     private TimeFunctions() {}
 
     static void addTo(Library library) {
-        part(library, "getFullYear", ZonedDateTime::getYear);
+        part(library, "getFullYear", LocalDateTime::getYear);
         part(library, "getMonth", time -> time.getMonthValue() - 1);
         part(library, "getDayOfYear", time -> time.getDayOfYear() - 1);
         part(library, "getDayOfMonth", time -> time.getDayOfMonth() - 1);
-        part(library, "getDate", ZonedDateTime::getDayOfMonth);
+        part(library, "getDate", LocalDateTime::getDayOfMonth);
         part(library, "getDayOfWeek", time -> time.getDayOfWeek().getValue() % DAYS_OF_WEEK);
-        part(library, "getHours", ZonedDateTime::getHour);
-        part(library, "getMinutes", ZonedDateTime::getMinute);
-        part(library, "getSeconds", ZonedDateTime::getSecond);
+        part(library, "getHours", LocalDateTime::getHour);
+        part(library, "getMinutes", LocalDateTime::getMinute);
+        part(library, "getSeconds", LocalDateTime::getSecond);
         part(library, "getMilliseconds", time -> time.getNano() / NANOS_OF_MILLI);
-        library.body("getHours", a -> ((Duration) a[0]).toHours(), DURATION)
-                .body("getMinutes", a -> ((Duration) a[0]).toMinutes(), DURATION)
-                .body("getSeconds", a -> ((Duration) a[0]).toSeconds(), DURATION)
-                .body("getMilliseconds", a -> (long) ((Duration) a[0]).toMillisPart(), DURATION);
+        library.body("getHours", a -> whole(a[0], Duration.ofHours(1)), DURATION)
+                .body("getMinutes", a -> whole(a[0], Duration.ofMinutes(1)), DURATION)
+                .body("getSeconds", a -> whole(a[0], Duration.ofSeconds(1)), DURATION)
+                .body(
+                        "getMilliseconds",
+                        a -> ((Duration) a[0]).toNanos() / NANOS_OF_MILLI,
+                        DURATION);
         arithmetic(library);
     }
 
-    private static void part(Library library, String name, ToIntFunction<ZonedDateTime> part) {
-        library.body(
-                        name,
-                        a -> (long) part.applyAsInt(((Instant) a[0]).atZone(ZoneOffset.UTC)),
-                        TIMESTAMP)
+    private static void part(Library library, String name, ToIntFunction<LocalDateTime> part) {
+        library.body(name, a -> (long) part.applyAsInt(local(a[0], "UTC")), TIMESTAMP)
                 .body(
                         name,
-                        a -> (long) part.applyAsInt(((Instant) a[0]).atZone(zone((String) a[1]))),
+                        a -> (long) part.applyAsInt(local(a[0], (String) a[1])),
                         TIMESTAMP,
                         STRING);
     }
 
-    private static ZoneId zone(String name) throws EvaluationException {
-        try {
-            boolean offset = name.matches("[0-9]{2}:[0-9]{2}");
-            return ZoneId.of(offset ? "+" + name : name);
-        } catch (DateTimeException e) {
-            throw new EvaluationException("unknown time zone " + name);
+    /** The time in a zone that has a name, or an offset of any size such as {@code -8:00}. */
+    private static LocalDateTime local(Object time, String zone) throws EvaluationException {
+        String[] offset = zone.split(":", 2);
+        if (offset.length == 1) {
+            return LocalDateTime.ofInstant(instant(time), named(zone));
         }
+        try {
+            long minutes =
+                    GoStrconv.atoi(offset[0]) * 60
+                            + GoStrconv.atoi(offset[1]) * (zone.startsWith("-") ? -1 : 1);
+            Duration ahead = Duration.ofNanos(minutes * Duration.ofMinutes(1).toNanos());
+            return local(time, "UTC").plusSeconds(whole(ahead, Duration.ofSeconds(1)));
+        } catch (NumberFormatException e) {
+            throw new EvaluationException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Only the names of the tz database count; Java would also accept Z, +02 and UTC+2. */
+    private static ZoneId named(String name) throws EvaluationException {
+        if (name.contains("..") || name.startsWith("/") || name.startsWith("\\")) {
+            throw new EvaluationException("time: invalid location name");
+        }
+        return switch (name) {
+            case "", "UTC", "GMT+0", "GMT-0" -> ZoneOffset.UTC;
+            case "Local" -> ZoneId.systemDefault();
+            case "EST", "MST", "HST" -> ZoneId.of(name, ZoneId.SHORT_IDS);
+            case String known when ZoneRulesProvider.getAvailableZoneIds().contains(known) ->
+                    ZoneId.of(known);
+            default -> throw new EvaluationException("unknown time zone " + name);
+        };
     }
 
     private static void arithmetic(Library library) {
         library.body("_+_", a -> moved(a[0], (Duration) a[1]), TIMESTAMP, DURATION)
                 .body("_+_", a -> moved(a[1], (Duration) a[0]), DURATION, TIMESTAMP)
-                .body("_-_", a -> moved(a[0], ((Duration) a[1]).negated()), TIMESTAMP, DURATION)
                 .body(
                         "_-_",
-                        a -> Duration.between((Instant) a[1], (Instant) a[0]),
+                        a -> moved(a[0], inRange(((Duration) a[1]).negated())),
+                        TIMESTAMP,
+                        DURATION)
+                .body(
+                        "_-_",
+                        a -> inRange(Duration.between(instant(a[1]), instant(a[0]))),
                         TIMESTAMP,
                         TIMESTAMP)
-                .body("_+_", a -> ((Duration) a[0]).plus((Duration) a[1]), DURATION, DURATION)
-                .body("_-_", a -> ((Duration) a[0]).minus((Duration) a[1]), DURATION, DURATION)
-                .body("-_", a -> ((Duration) a[0]).negated(), DURATION);
+                .body(
+                        "_+_",
+                        a -> inRange(((Duration) a[0]).plus((Duration) a[1])),
+                        DURATION,
+                        DURATION)
+                .body(
+                        "_-_",
+                        a -> inRange(((Duration) a[0]).minus((Duration) a[1])),
+                        DURATION,
+                        DURATION)
+                .body("-_", a -> inRange(((Duration) a[0]).negated()), DURATION);
     }
 
-    private static Instant moved(Object time, Duration by) throws EvaluationException {
-        return Conversions.inRange(((Instant) time).plus(by));
+    private static GoTimestamp moved(Object time, Duration by) throws EvaluationException {
+        return Conversions.inRange(
+                new GoTimestamp(instant(time).plus(by), ((GoTimestamp) time).offsetMinutes()));
+    }
+
+    private static Instant instant(Object time) {
+        return ((GoTimestamp) time).instant();
+    }
+
+    private static long whole(Object duration, Duration unit) {
+        return (long) GoDuration.in((Duration) duration, unit);
+    }
+
+    /** Go's durations are nanoseconds in 64 bits. */
+    private static Duration inRange(Duration duration) throws EvaluationException {
+        if (duration.compareTo(SHORTEST) < 0 || duration.compareTo(LONGEST) > 0) {
+            throw new EvaluationException("integer overflow");
+        }
+        return duration;
     }
 }

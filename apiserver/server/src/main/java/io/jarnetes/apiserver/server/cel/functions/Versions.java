@@ -3,28 +3,25 @@ package io.jarnetes.apiserver.server.cel.functions;
 import static io.jarnetes.apiserver.server.cel.functions.Library.BOOL;
 import static io.jarnetes.apiserver.server.cel.functions.Library.INT;
 import static io.jarnetes.apiserver.server.cel.functions.Library.STRING;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.cel.common.types.CelType;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import io.jarnetes.apiserver.server.cel.values.Opaque;
 import io.jarnetes.text.GoQuote;
+import io.jarnetes.text.GoStrconv;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.Locale;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Semantic versions, such as {@code semver("1.2.3-rc.1")}. */
 final class Versions {
 
     private static final String NAME = "kubernetes.Semver";
     private static final CelType SEMVER = Library.opaque(NAME);
-    private static final Pattern FORM =
-            Pattern.compile(
-                    "(0|[1-9][0-9]*)\\.(0|[1-9][0-9]*)\\.(0|[1-9][0-9]*)"
-                            + "(?:-([0-9A-Za-z-]+(?:\\.[0-9A-Za-z-]+)*+))?"
-                            + "(?:\\+[0-9A-Za-z-]+(?:\\.[0-9A-Za-z-]+)*+)?");
-    private static final Pattern NUMBER = Pattern.compile("[0-9]+");
+    private static final Pattern IDENTIFIER = Pattern.compile("[0-9A-Za-z-]*");
+    private static final Pattern NUMBER = Pattern.compile("[0-9]*");
 
     /** Build metadata isn't kept, because it doesn't count in comparisons. */
     private record Semver(long major, long minor, long patch, List<String> pre)
@@ -37,9 +34,9 @@ final class Versions {
 
         @Override
         public int compareTo(Semver other) {
-            int order = Long.compare(major, other.major);
-            order = order == 0 ? Long.compare(minor, other.minor) : order;
-            order = order == 0 ? Long.compare(patch, other.patch) : order;
+            int order = Long.compareUnsigned(major, other.major);
+            order = order == 0 ? Long.compareUnsigned(minor, other.minor) : order;
+            order = order == 0 ? Long.compareUnsigned(patch, other.patch) : order;
             if (order != 0 || pre.isEmpty() || other.pre.isEmpty()) {
                 // A release comes after its pre-releases.
                 return order == 0 ? Boolean.compare(pre.isEmpty(), other.pre.isEmpty()) : order;
@@ -128,51 +125,77 @@ final class Versions {
 
     private static Semver parse(String given, boolean tolerant) throws EvaluationException {
         String text = tolerant ? completed(given) : given;
-        Matcher parts = FORM.matcher(text);
-        if (!parts.matches()) {
-            throw new EvaluationException(complaint(text));
+        String[] parts = text.split("\\.", 3);
+        if (parts.length < 3) {
+            throw new EvaluationException(
+                    text.isEmpty()
+                            ? "Version string empty"
+                            : "No Major.Minor.Patch elements found");
         }
-        String pre = parts.group(4);
+        String[] build = parts[2].split("\\+", 2);
+        String[] pre = build[0].split("-", 2);
+        Semver version =
+                new Semver(
+                        number(parts[0], "Major number"),
+                        number(parts[1], "Minor number"),
+                        number(pre[0], "Patch number"),
+                        identifiers(pre));
+        for (String each : version.pre()) {
+            checkIdentifier(each, "Prerelease");
+            if (NUMBER.matcher(each).matches()) {
+                number(each, "Numeric PreRelease version");
+            }
+        }
+        for (String each : identifiers(build)) {
+            checkIdentifier(each, "Build meta data");
+        }
+        return version;
+    }
+
+    private static List<String> identifiers(String[] halves) {
+        return halves.length == 1 ? List.of() : List.of(halves[1].split("\\.", -1));
+    }
+
+    private static long number(String text, String what) throws EvaluationException {
+        checkCharacters(text, NUMBER, what);
+        if (text.length() > 1 && text.startsWith("0")) {
+            throw new EvaluationException(
+                    what + " must not contain leading zeroes " + GoQuote.of(text));
+        }
         try {
-            return new Semver(
-                    number(parts.group(1)),
-                    number(parts.group(2)),
-                    number(parts.group(3)),
-                    pre == null ? List.of() : List.of(pre.split("\\.")));
+            return GoStrconv.parseUint(text, 10);
         } catch (NumberFormatException e) {
-            throw new EvaluationException("Invalid version number in " + GoQuote.of(text));
+            throw new EvaluationException(String.valueOf(e.getMessage()));
         }
     }
 
-    private static long number(@Nullable String digits) {
-        return Long.parseLong(String.valueOf(digits));
-    }
-
-    private static String complaint(String text) {
+    private static void checkIdentifier(String text, String what) throws EvaluationException {
         if (text.isEmpty()) {
-            return "Version string empty";
+            throw new EvaluationException(what + " is empty");
         }
-        if (text.split("\\.", 3).length < 3) {
-            return "No Major.Minor.Patch elements found";
+        checkCharacters(text, IDENTIFIER, what);
+    }
+
+    private static void checkCharacters(String text, Pattern allowed, String what)
+            throws EvaluationException {
+        if (!allowed.matcher(text).matches()) {
+            throw new EvaluationException(
+                    "Invalid character(s) found in "
+                            + what.toLowerCase(Locale.ROOT)
+                            + " "
+                            + GoQuote.of(text));
         }
-        for (String part : text.split("[-+]", 2)[0].split("\\.", 3)) {
-            if (!NUMBER.matcher(part).matches()) {
-                return "Invalid character(s) found in version number " + GoQuote.of(part);
-            }
-            if (part.length() > 1 && part.startsWith("0")) {
-                return "Version number must not contain leading zeroes " + GoQuote.of(part);
-            }
-        }
-        return "Invalid character(s) found in prerelease or build metadata of " + GoQuote.of(text);
     }
 
     /** {@code v1.02} means 1.2.0. */
     private static String completed(String given) throws EvaluationException {
         String[] parts = given.replaceFirst("^v", "").split("\\.", 3);
         for (int i = 0; i < parts.length; i++) {
-            parts[i] = parts[i].replaceFirst("^0+(?=[0-9])", "");
+            // Upstream also puts a zero before a longer part that begins with no digit.
+            String padded = parts[i].getBytes(UTF_8).length > 1 ? "0" + parts[i] : parts[i];
+            parts[i] = padded.replaceFirst("^0+(?=[0-9])", "");
         }
-        if (parts.length < 3 && parts[parts.length - 1].matches(".*[+-].*")) {
+        if (parts.length < 3 && parts[parts.length - 1].matches("(?s)[^+-]*+.+")) {
             throw new EvaluationException(
                     "short version cannot contain PreRelease/Build meta data");
         }

@@ -34,7 +34,9 @@ final class Attribute implements Step {
 
         Object key(Frame frame) throws EvaluationException {
             frame.charge(1);
-            return key instanceof Attribute attribute ? attribute.find(frame) : key.run(frame);
+            Object found =
+                    key instanceof Attribute attribute ? attribute.find(frame) : key.run(frame);
+            return frame.visited(found);
         }
     }
 
@@ -71,14 +73,14 @@ final class Attribute implements Step {
 
     /** Finds the value without charging the unit for the attribute as a whole. */
     Object find(Frame frame) throws EvaluationException {
-        Object value = root.find(frame);
+        Object value = valid(root.find(frame));
         boolean optional = false;
         if (!parts.isEmpty() && value instanceof Optional<?> maybe) {
             if (maybe.isEmpty()) {
                 return maybe;
             }
             optional = true;
-            value = maybe.get();
+            value = valid(maybe.get());
         }
         for (Part part : parts) {
             Object key = part.key(frame);
@@ -90,9 +92,16 @@ final class Attribute implements Step {
                 }
                 throw Selection.missing(value, key);
             }
-            value = next.get();
+            value = valid(next.get());
         }
         return optional ? Optional.of(value) : value;
+    }
+
+    private static Object valid(Object value) throws EvaluationException {
+        if (value instanceof EvaluationException invalid) {
+            throw invalid;
+        }
+        return value;
     }
 
     /** Tests whether a field exists: {@code has(self.spec)}. */

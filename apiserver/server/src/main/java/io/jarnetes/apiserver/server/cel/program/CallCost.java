@@ -61,9 +61,18 @@ final class CallCost {
             case "find", "findAll", "matches" -> regex(arguments[0], size(arguments[1]));
             case "slice", "lists.range", "reverse" -> allocating(1, size(result));
             case "flatten" ->
-                    allocating(arguments.length == 2 ? (Long) arguments[1] : 1, size(arguments[0]));
-            case "distinct", "sort" -> comparing((List<?>) arguments[0]);
-            case "@sortByAssociatedKeys" -> comparing((List<?>) arguments[1]);
+                    allocating(
+                            arguments[arguments.length - 1] instanceof Long depth && depth >= 0
+                                    ? depth
+                                    : 1,
+                            size(arguments[0]));
+            case "distinct", "sort", "@sortByAssociatedKeys" ->
+                    arguments[arguments.length - 1] instanceof List<?> keys
+                            ? comparing(keys)
+                            : CALL;
+            case "sets.contains", "sets.intersects" ->
+                    CALL + size(arguments[0]) * size(arguments[1]);
+            case "sets.equivalent" -> CALL + 2 * size(arguments[0]) * size(arguments[1]);
             case "ip" -> overload.equals("cidr_ip") ? 1 : scaled(size(arguments[0]), TRAVERSAL);
             case "containsIP" ->
                     scaled(2 * size(arguments[0]), TRAVERSAL) + parsing(overload, arguments);
@@ -112,7 +121,7 @@ final class CallCost {
     }
 
     private static long allocating(double factor, long size) {
-        return (long) (size * factor) + CALL + Constructors.LIST_COST;
+        return (long) (size * factor + CALL + Constructors.LIST_COST);
     }
 
     /** The cost of comparing each element with every other. */

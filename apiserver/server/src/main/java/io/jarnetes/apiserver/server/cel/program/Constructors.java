@@ -47,7 +47,7 @@ final class Constructors {
         public Object run(Frame frame) throws EvaluationException {
             Map<Object, Object> map = new LinkedHashMap<>();
             for (Entry entry : entries) {
-                Object key = entry.key().run(frame);
+                Object key = frame.visited(entry.key().run(frame));
                 Object value = entry.value().run(frame);
                 if (!entry.optional()) {
                     map.put(key, value);

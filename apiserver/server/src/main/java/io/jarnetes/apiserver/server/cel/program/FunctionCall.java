@@ -18,6 +18,7 @@ record FunctionCall(Function function, String overload, List<Step> arguments) im
         for (int i = 0; i < values.length; i++) {
             values[i] = arguments.get(i).run(frame);
         }
+        frame.work(CallWork.before(function.name(), values));
         boolean after = CallCost.needsResult(function.name());
         if (!after) {
             // Charge before the call: some functions take quadratic time for long lists.
@@ -27,6 +28,7 @@ record FunctionCall(Function function, String overload, List<Step> arguments) im
         if (after) {
             frame.charge(CallCost.of(function.name(), overload, values, result));
         }
+        frame.work(CallWork.after(function.name(), result));
         return result;
     }
 }

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.cel.program;
 
+import io.jarnetes.apiserver.server.cel.values.CostLimitException;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.cel.program;
 
+import io.jarnetes.apiserver.server.cel.values.CostLimitException;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,7 @@ record Loop(
     }
 
     private boolean turn(Frame frame, Object first, Object other) throws EvaluationException {
+        frame.work(1);
         frame.slots[item] = first;
         if (second >= 0) {
             frame.slots[second] = other;

@@ -93,11 +93,9 @@ public final class Planner {
         return new Attribute(frame -> variable(frame, name), List.of());
     }
 
-    private static Object value(Frame frame, int slot) throws EvaluationException {
+    private static Object value(Frame frame, int slot) {
         Object value = frame.slots[slot];
-        if (value instanceof EvaluationException failed) {
-            throw failed;
-        }
+
         return value == null ? Null.NULL : value;
     }
 

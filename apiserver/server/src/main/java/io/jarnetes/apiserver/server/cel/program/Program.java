@@ -31,7 +31,7 @@ public final class Program {
     public Result run(Variables variables, long limit) {
         Frame frame = new Frame(variables, slots, limit);
         try {
-            Object value = root.run(frame);
+            Object value = frame.visited(root.run(frame));
             return new Result(value, null, frame.cost());
         } catch (EvaluationException e) {
             return new Result(null, e, frame.cost());

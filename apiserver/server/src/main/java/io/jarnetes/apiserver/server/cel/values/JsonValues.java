@@ -2,11 +2,9 @@ package io.jarnetes.apiserver.server.cel.values;
 
 import com.google.protobuf.ByteString;
 import io.jarnetes.apiserver.server.cel.types.DeclaredType;
-import io.jarnetes.text.GoDuration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
+import io.jarnetes.apiserver.server.formats.FormatValues;
+import io.jarnetes.text.GoBase64;
+import io.jarnetes.text.GoTimestamp;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Converts JSON to the language's values and back. */
 public final class JsonValues {
 
-    private static final int DATE_LENGTH = 10;
+    /** The size, with quotes, by which the type of a date differs from that of a time. */
+    private static final int DATE_LENGTH = 12;
 
     private JsonValues() {}
 
@@ -45,7 +44,11 @@ public final class JsonValues {
                 : (Object) node.doubleValue();
     }
 
-    /** A value of a type that a schema declares: a string may be a time, for example. */
+    /**
+     * A value of a type that a schema declares: a string may be a time, for example. If it is
+     * invalid, the result is an {@link EvaluationException}, which fails the expressions that read
+     * it.
+     */
     public static Object of(@Nullable JsonNode node, DeclaredType type) {
         if (node == null || node.isNull()) {
             return Null.NULL;
@@ -55,20 +58,33 @@ public final class JsonValues {
             case MAP, OBJECT ->
                     node instanceof ObjectNode object ? new TypedObject(object, type) : of(node);
             case DOUBLE -> node.isNumber() ? (Object) node.doubleValue() : of(node);
-            case TIMESTAMP -> node.isString() ? time(node.stringValue()) : of(node);
-            case DURATION -> node.isString() ? GoDuration.parse(node.stringValue()) : of(node);
-            case BYTES ->
-                    node.isString()
-                            ? ByteString.copyFrom(Base64.getDecoder().decode(node.stringValue()))
-                            : of(node);
+            case TIMESTAMP, DURATION, BYTES ->
+                    node.isString() ? formatted(node.stringValue(), type) : of(node);
             case DYN, BOOL, INT, STRING, OPAQUE -> of(node);
         };
     }
 
-    private static Instant time(String text) {
-        return text.length() == DATE_LENGTH
-                ? LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant()
-                : OffsetDateTime.parse(text).toInstant();
+    private static Object formatted(String text, DeclaredType type) {
+        boolean date = type.maxElements() == DATE_LENGTH;
+        try {
+            return switch (type.kind()) {
+                case DURATION -> FormatValues.duration(text);
+                // Upstream validates the standard alphabet, but decodes the one for URLs.
+                case BYTES -> ByteString.copyFrom(GoBase64.decodeUrl(text));
+                default ->
+                        date
+                                ? GoTimestamp.parse(text, GoTimestamp.Layout.DATE)
+                                : FormatValues.dateTime(text);
+            };
+        } catch (IllegalArgumentException e) {
+            String what =
+                    switch (type.kind()) {
+                        case DURATION -> "duration";
+                        case BYTES -> "byte formatted string";
+                        default -> (date ? "date" : "date-time") + " formatted string";
+                    };
+            return new EvaluationException("Invalid " + what + " " + text + ": " + e.getMessage());
+        }
     }
 
     /**
@@ -78,33 +94,39 @@ public final class JsonValues {
      *     library's own types
      */
     public static JsonNode toJson(Object value) throws EvaluationException {
+        Sizes.checkWhole(value);
+        return json(value);
+    }
+
+    private static JsonNode json(Object value) throws EvaluationException {
         JsonNodeFactory json = JsonNodeFactory.instance;
         return switch (value) {
             case Null n -> json.nullNode();
             case Boolean flag -> json.booleanNode(flag);
             case Long number -> json.numberNode(number);
-            case Uint number -> json.numberNode(Long.parseLong(number.toString()));
+            case Uint number when number.bits() < 0 -> json.stringNode(number.toString());
+            case Uint number -> json.numberNode(number.bits());
             case Double number -> json.numberNode(number);
             case String text -> json.stringNode(text);
             case ByteString bytes ->
                     json.stringNode(Base64.getEncoder().encodeToString(bytes.toByteArray()));
-            case Instant time -> json.stringNode(Text.time(time));
+            case GoTimestamp time -> json.stringNode(time.toString());
             case java.time.Duration duration -> json.stringNode(Text.duration(duration));
             case List<?> list -> {
                 ArrayNode array = json.arrayNode();
                 for (Object item : list) {
-                    array.add(toJson(item));
+                    array.add(json(item));
                 }
                 yield array;
             }
             case Map<?, ?> map -> {
                 ObjectNode object = json.objectNode();
                 for (Map.Entry<?, ?> each : map.entrySet()) {
-                    object.set(Text.of(each.getKey()), toJson(each.getValue()));
+                    object.set(Text.of(each.getKey()), json(each.getValue()));
                 }
                 yield object;
             }
-            case Optional<?> optional when optional.isPresent() -> toJson(optional.get());
+            case Optional<?> optional when optional.isPresent() -> json(optional.get());
             default ->
                     throw new EvaluationException(
                             "type conversion error from '"

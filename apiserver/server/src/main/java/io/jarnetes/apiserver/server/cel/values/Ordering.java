@@ -1,10 +1,10 @@
 package io.jarnetes.apiserver.server.cel.values;
 
 import com.google.protobuf.ByteString;
+import io.jarnetes.text.GoTimestamp;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
-import java.time.Instant;
 
 /** The order of values. */
 public final class Ordering {
@@ -25,14 +25,15 @@ public final class Ordering {
             case String mine when right instanceof String other -> texts(mine, other);
             case ByteString mine when right instanceof ByteString other ->
                     ByteString.unsignedLexicographicalComparator().compare(mine, other);
-            case Instant mine when right instanceof Instant other -> mine.compareTo(other);
+            case GoTimestamp mine when right instanceof GoTimestamp other ->
+                    mine.instant().compareTo(other.instant());
             case Duration mine when right instanceof Duration other -> mine.compareTo(other);
             default -> throw EvaluationException.noSuchOverload();
         };
     }
 
     /** Compares by code points, which is also the order of UTF-8. */
-    private static int texts(String left, String right) {
+    public static int texts(String left, String right) {
         int shorter = Math.min(left.length(), right.length());
         for (int i = 0; i < shorter; i++) {
             if (left.charAt(i) != right.charAt(i)) {
@@ -54,10 +55,8 @@ public final class Ordering {
                 // NaN isn't equal to anything, not even to itself.
                 return Double.isNaN(mine) ? 1 : -1;
             }
-            if (Double.isInfinite(mine) || Double.isInfinite(other)) {
-                return Double.compare(mine, other);
-            }
-            return exact(left).compareTo(exact(right));
+            // As upstream, this rounds a large integer to a double first.
+            return mine == other ? 0 : Double.compare(mine, other);
         }
         return exact(left).compareTo(exact(right));
     }
@@ -68,7 +67,6 @@ public final class Ordering {
 
     private static BigDecimal exact(Object number) {
         return switch (number) {
-            case Double value -> new BigDecimal(value);
             case Uint value -> new BigDecimal(new BigInteger(value.toString()));
             default -> BigDecimal.valueOf(((Number) number).longValue());
         };

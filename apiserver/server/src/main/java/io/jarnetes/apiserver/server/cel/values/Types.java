@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.cel.values;
 
 import com.google.protobuf.ByteString;
+import io.jarnetes.text.GoTimestamp;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +22,7 @@ public final class Types {
             case Double d -> "double";
             case String s -> "string";
             case ByteString b -> "bytes";
-            case Instant t -> "google.protobuf.Timestamp";
+            case GoTimestamp t -> "google.protobuf.Timestamp";
             case Duration d -> "google.protobuf.Duration";
             case TypeValue t -> "type";
             case Optional<?> o -> "optional_type";

@@ -7,7 +7,7 @@
  *   <tr><td>bool, int, double, string</td><td>Boolean, Long, Double, String</td></tr>
  *   <tr><td>uint</td><td>{@link io.jarnetes.apiserver.server.cel.values.Uint}</td></tr>
  *   <tr><td>bytes</td><td>{@link com.google.protobuf.ByteString}</td></tr>
- *   <tr><td>timestamp, duration</td><td>Instant, Duration</td></tr>
+ *   <tr><td>timestamp, duration</td><td>GoTimestamp, Duration</td></tr>
  *   <tr><td>list, map</td><td>List, Map; those of JSON are views that convert on reading</td></tr>
  *   <tr><td>optional_type</td><td>Optional</td></tr>
  *   <tr><td>type</td><td>{@link io.jarnetes.apiserver.server.cel.values.TypeValue}</td></tr>

@@ -1,0 +1,59 @@
+package io.jarnetes.apiserver.server.cel.functions;
+
+import static io.jarnetes.apiserver.server.cel.functions.Library.INT;
+import static io.jarnetes.apiserver.server.cel.functions.Library.STRING;
+import static io.jarnetes.apiserver.server.cel.functions.Library.STRINGS;
+
+import io.jarnetes.apiserver.server.cel.values.EvaluationException;
+import io.jarnetes.apiserver.server.cel.values.Sizes;
+import io.jarnetes.text.regexp.GoRegexp;
+import io.jarnetes.text.regexp.RegexpException;
+import java.util.List;
+
+/** Searching with regular expressions. */
+final class RegexpFunctions {
+    private RegexpFunctions() {}
+
+    static void addTo(Library library) {
+        library.body("matches", a -> compile(a[1], "").occursIn((String) a[0]), STRING, STRING)
+                .member(
+                        "find",
+                        "string_find_string",
+                        STRING,
+                        a -> String.join("", findAll(a, 1)),
+                        STRING,
+                        STRING)
+                .member(
+                        "findAll",
+                        "string_find_all_string",
+                        STRINGS,
+                        a -> findAll(a, -1),
+                        STRING,
+                        STRING)
+                .member(
+                        "findAll",
+                        "string_find_all_string_int",
+                        STRINGS,
+                        a -> findAll(a, (Long) a[2]),
+                        STRING,
+                        STRING,
+                        INT);
+    }
+
+    private static GoRegexp compile(Object expression, String errorPrefix)
+            throws EvaluationException {
+        try {
+            return GoRegexp.compile((String) expression);
+        } catch (RegexpException e) {
+            throw new EvaluationException(errorPrefix + e.getMessage());
+        }
+    }
+
+    private static List<String> findAll(Object[] arguments, long limit) throws EvaluationException {
+        long most = limit < 0 || limit > Sizes.MAX_ELEMENTS ? Sizes.MAX_ELEMENTS + 1 : limit;
+        List<String> found =
+                compile(arguments[1], "Illegal regex: ").findAll((String) arguments[0], most);
+        Sizes.checkElements(found.size());
+        return found;
+    }
+}
