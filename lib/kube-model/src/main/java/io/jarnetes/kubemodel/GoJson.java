@@ -88,53 +88,11 @@ public final class GoJson {
      * @param step what each level is indented by
      */
     public static byte[] indent(byte[] json, String step) {
-        byte[] indent = step.getBytes(StandardCharsets.UTF_8);
         ByteArrayOutputStream out = new ByteArrayOutputStream(json.length * 2);
-        int depth = 0;
-        boolean inText = false;
-        boolean opened = false;
-        for (int i = 0; i < json.length; i++) {
-            byte b = json[i];
-            if (inText) {
-                out.write(b);
-                if (b == '\\') {
-                    out.write(json[++i]);
-                }
-                inText = b != '"';
-                continue;
-            }
-            if (b == ' ' || b == '\n' || b == '\t' || b == '\r') {
-                continue;
-            }
-            boolean closes = b == '}' || b == ']';
-            if (closes) {
-                depth--;
-            }
-            if (opened != closes) {
-                // Breaks the line after an opening bracket that has contents, and before its
-                // closing one.
-                newLine(out, indent, depth);
-            }
-            opened = b == '{' || b == '[';
-            if (opened) {
-                depth++;
-            }
-            out.write(b);
-            switch (b) {
-                case '"' -> inText = true;
-                case ',' -> newLine(out, indent, depth);
-                case ':' -> out.write(' ');
-                default -> {}
-            }
-        }
+        JsonIndenter indenter = new JsonIndenter(step, out::writeBytes);
+        indenter.write(json);
+        indenter.flush();
         return out.toByteArray();
-    }
-
-    private static void newLine(ByteArrayOutputStream out, byte[] indent, int depth) {
-        out.write('\n');
-        for (int i = 0; i < depth; i++) {
-            out.writeBytes(indent);
-        }
     }
 
     private static ByteArrayOutputStream write(JsonNode tree) {

@@ -62,7 +62,7 @@ public final class GoQuote {
     /**
      * Go's {@code strconv.IsPrint}: letters, marks, numbers, punctuation, symbols and the space.
      */
-    private static boolean isPrintable(int rune) {
+    public static boolean isPrintable(int rune) {
         if (rune < 0x7f) {
             return rune >= ' ';
         }

@@ -72,6 +72,26 @@ public final class ServedClient implements AutoCloseable {
                 response.body());
     }
 
+    /** The status and, after an error, the body. It doesn't wait for the end of a watch. */
+    public Reply begin(String method, String path, Map<String, String> headers, String body)
+            throws IOException, InterruptedException {
+        HttpResponse<InputStream> response =
+                client.send(
+                        request(method, path, headers, body),
+                        HttpResponse.BodyHandlers.ofInputStream());
+        try (InputStream in = response.body()) {
+            String error =
+                    response.statusCode() < 300
+                            ? ""
+                            : new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return new Reply(
+                    response.statusCode(),
+                    response.headers().firstValue("Content-Type").orElse("-"),
+                    Map.of(),
+                    error);
+        }
+    }
+
     /** The lines of a response as they arrive; returns when the response has begun. */
     BufferedReader lines(String path, Map<String, String> headers)
             throws IOException, InterruptedException {

@@ -7,6 +7,8 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
@@ -24,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 final class ChannelResponse implements ResponseWriter {
     private final Channel channel;
     private final HttpVersion version;
+    private final boolean bodyless;
     private final ChannelPromise sent;
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
     private boolean ended;
@@ -31,12 +34,12 @@ final class ChannelResponse implements ResponseWriter {
     /**
      * Must be called on the event loop.
      *
-     * @param version of the request
      * @param onSent runs on the event loop when the whole response has left
      */
-    ChannelResponse(Channel channel, HttpVersion version, Runnable onSent) {
+    ChannelResponse(Channel channel, HttpRequest request, Runnable onSent) {
         this.channel = channel;
-        this.version = version;
+        this.version = request.protocolVersion();
+        this.bodyless = request.method().equals(HttpMethod.HEAD);
         ChannelFutureListener onClose = _ -> gone.complete(null);
         channel.closeFuture().addListener(onClose);
         sent =
@@ -57,7 +60,7 @@ final class ChannelResponse implements ResponseWriter {
         }
         if (version.equals(HttpVersion.HTTP_1_0)) {
             HttpUtil.setKeepAlive(head, false);
-        } else if (!HttpUtil.isContentLengthSet(head)) {
+        } else if (!HttpUtil.isContentLengthSet(head) && !bodyless) {
             HttpUtil.setTransferEncodingChunked(head, true);
         }
         channel.write(head);
@@ -65,6 +68,9 @@ final class ChannelResponse implements ResponseWriter {
 
     @Override
     public void write(byte[] bytes) {
+        if (bodyless && !closed()) {
+            return;
+        }
         ChannelFuture written =
                 channel.write(new DefaultHttpContent(Unpooled.wrappedBuffer(bytes)));
         if (!channel.isWritable()) {

@@ -12,7 +12,7 @@ public final class ResponseClosedException extends RuntimeException {
     }
 
     /** Waits until a write has reached the network, and throws if it never will. */
-    static void unlessSent(ChannelFuture write) {
+    public static void unlessSent(ChannelFuture write) {
         try {
             if (!write.await().isSuccess()) {
                 throw new ResponseClosedException("the client closed the connection");

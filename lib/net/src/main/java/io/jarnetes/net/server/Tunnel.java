@@ -7,8 +7,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpVersion;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,7 +39,7 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
     /**
      * Sends 101 and forwards bytes until one side closes.
      *
-     * @param channel has an {@link HttpServerCodec}, which is removed
+     * @param channel has a {@link RequestDecoder} and Netty's encoder, which are removed
      */
     public static void run(
             Channel channel,
@@ -57,8 +57,9 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
                     ChannelPipeline pipeline = channel.pipeline();
                     channel.writeAndFlush(response);
                     pipeline.addAfter(
-                            pipeline.context(HttpServerCodec.class).name(), "tunnel", tunnel);
-                    pipeline.remove(HttpServerCodec.class);
+                            pipeline.context(RequestDecoder.class).name(), "tunnel", tunnel);
+                    pipeline.remove(HttpResponseEncoder.class);
+                    pipeline.remove(RequestDecoder.class);
                 });
         Thread up = Thread.ofVirtual().name("tunnel").start(() -> tunnel.copy(out));
         byte[] buffer = new byte[BUFFER_BYTES];

@@ -8,9 +8,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.handler.codec.http.HttpDecoderConfig;
-import io.netty.handler.codec.http.HttpObjectAggregator;
-import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -24,13 +22,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves HTTP/1.1 on one address, plain or with TLS. Requests have bodies of up to 1 MiB. */
 public final class WebServer implements AutoCloseable {
-    private static final int MAX_BODY_BYTES = 1 << 20;
+    /** For all connections together. */
+    private static final int BUDGET_BYTES = 16 << 20;
 
     /** Enough for a token that lists many groups. */
     private static final int MAX_HEAD_BYTES = 256 << 10;
 
     private final EventLoopGroup loop;
     private final int port;
+    private final ConnectionBudget budget = new ConnectionBudget(BUDGET_BYTES);
 
     /** Answers requests. */
     @FunctionalInterface
@@ -66,8 +66,7 @@ public final class WebServer implements AutoCloseable {
                 new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        addCodecs(channel, tls.get());
-                        channel.pipeline().addLast(new RequestQueue(executor, handler, log));
+                        accept(channel, tls.get(), executor, handler, log);
                     }
                 };
         ChannelFuture bound =
@@ -84,19 +83,23 @@ public final class WebServer implements AutoCloseable {
         port = ((InetSocketAddress) bound.channel().localAddress()).getPort();
     }
 
-    private static void addCodecs(Channel channel, @Nullable SslContext tls) {
+    private void accept(
+            Channel channel,
+            @Nullable SslContext tls,
+            Executor executor,
+            Handler handler,
+            Log log) {
         if (tls != null) {
             channel.pipeline().addLast(Tls.serverHandler(tls, channel.alloc()));
         }
-        HttpDecoderConfig limits =
-                new HttpDecoderConfig()
-                        .setMaxInitialLineLength(MAX_HEAD_BYTES)
-                        .setMaxHeaderSize(MAX_HEAD_BYTES);
+        ClientConnection connection = new ClientConnection(channel, budget);
+        RequestDecoder decoder = new RequestDecoder(connection, MAX_HEAD_BYTES);
         channel.pipeline()
                 .addLast(
-                        new HttpServerCodec(limits),
+                        decoder,
+                        new HttpResponseEncoder(),
                         new HttpServerKeepAliveHandler(),
-                        new HttpObjectAggregator(MAX_BODY_BYTES));
+                        new RequestReceiver(connection, decoder, executor, handler, log));
     }
 
     public int port() {

@@ -1,16 +1,14 @@
 package io.jarnetes.apiserver.server.endpoints;
 
+import io.jarnetes.apiserver.server.endpoints.encoding.Body;
 import io.jarnetes.apiserver.server.endpoints.encoding.Pieces;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.zip.Deflater;
-import java.util.zip.GZIPOutputStream;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Sends one whole body with status and headers, compressed with gzip if that pays. */
 final class BodyWriter {
@@ -32,33 +30,34 @@ final class BodyWriter {
         return warnings;
     }
 
-    void send(int status, String contentType, byte[] body) {
-        send(status, contentType, Pieces.of(body));
+    void send(int status, String contentType, Body body) {
+        if (body.size() >= 0 && (body.size() <= GZIP_FROM_BYTES || !acceptsGzip())) {
+            start(
+                    status,
+                    contentType,
+                    List.of(Map.entry("Content-Length", Long.toString(body.size()))));
+            body.writeTo(response::write);
+            response.end();
+            return;
+        }
+        try (Streamed stream = new Streamed(status, contentType)) {
+            body.writeTo(stream);
+            stream.end();
+        }
     }
 
-    void send(int status, String contentType, Pieces body) {
-        List<Map.Entry<String, String>> headers = new ArrayList<>();
+    private void start(int status, String contentType, List<Map.Entry<String, String>> more) {
+        List<Map.Entry<String, String>> headers = new ArrayList<>(more);
         headers.add(Map.entry("Content-Type", contentType));
         headers.addAll(warnings.headers());
-        Pieces sent = body;
-        if (body.size() > GZIP_FROM_BYTES && acceptsGzip()) {
-            sent = Pieces.of(gzip(body));
-            headers.add(Map.entry("Content-Encoding", "gzip"));
-            headers.add(Map.entry("Vary", "Accept-Encoding"));
-        }
-        headers.add(Map.entry("Content-Length", Long.toString(sent.size())));
         headers.sort(Map.Entry.comparingByKey());
         response.start(status, headers);
-        if (!request.method().equals("HEAD")) {
-            sent.writeTo(response::write);
-        }
-        response.end();
     }
 
     private boolean acceptsGzip() {
         for (String value : request.headers().all("Accept-Encoding")) {
             for (String each : value.split(",")) {
-                if (each.strip().split(";")[0].equals("gzip")) {
+                if (each.strip().split(";", -1)[0].equals("gzip")) {
                     return true;
                 }
             }
@@ -66,28 +65,50 @@ final class BodyWriter {
         return false;
     }
 
-    private static byte[] gzip(Pieces body) {
-        ByteArrayOutputStream out =
-                new ByteArrayOutputStream((int) Math.min(body.size() / 8, 1 << 30));
-        try (GZIPOutputStream gzip = new FastGzip(out)) {
-            body.writeTo(part -> {
-                try {
-                    gzip.write(part);
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            });
-        } catch (IOException e) {
-            throw new IllegalStateException("writing to memory failed", e);
-        }
-        return out.toByteArray();
-    }
+    /** Sends a body of unknown length. Its start is held back until it has proved to be long. */
+    private final class Streamed implements Consumer<byte[]>, AutoCloseable {
+        private final int status;
+        private final String contentType;
+        private @Nullable Pieces held = new Pieces();
+        private @Nullable Gzip gzip;
 
-    /** Uses level 1 as upstream does, because the network is usually fast. */
-    private static final class FastGzip extends GZIPOutputStream {
-        FastGzip(ByteArrayOutputStream out) throws IOException {
-            super(out, 64 * 1024);
-            def.setLevel(Deflater.BEST_SPEED);
+        Streamed(int status, String contentType) {
+            this.status = status;
+            this.contentType = contentType;
+        }
+
+        @Override
+        public void accept(byte[] part) {
+            Pieces first = held;
+            if (first == null) {
+                response.write(gzip == null ? part : gzip.compress(part));
+                return;
+            }
+            first.add(part);
+            if (first.size() > GZIP_FROM_BYTES) {
+                held = null;
+                gzip = acceptsGzip() ? Gzip.create() : null;
+                start(status, contentType, gzip == null ? List.of() : Gzip.HEADERS);
+                first.writeTo(this);
+            }
+        }
+
+        void end() {
+            if (held != null) {
+                send(status, contentType, held);
+                return;
+            }
+            if (gzip != null) {
+                response.write(gzip.rest());
+            }
+            response.end();
+        }
+
+        @Override
+        public void close() {
+            if (gzip != null) {
+                gzip.close();
+            }
         }
     }
 }

@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.endpoints;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.admission.AdmissionChain;
+import io.jarnetes.apiserver.server.endpoints.encoding.Body;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.DeleteOptions;
 import io.jarnetes.apiserver.server.registry.DeleteOptionsReader;
@@ -24,12 +25,14 @@ final class DeleteVerbs {
         this.admission = admission;
     }
 
-    void handle(ResourceCall call) {
+    void handle(Route route, ResourceCall call) {
         ObjectNode given = options(call);
+        // Its feature gate is off.
+        given.remove("ignoreStoreReadErrorWithClusterBreakingPotential");
         DeleteOptions options = DeleteOptionsReader.read(given);
         RequestContext context =
                 call.context(!given.path("dryRun").isEmpty(), "", FieldValidation.IGNORE);
-        AdmissionHook hook =
+        AdmissionHook admitting =
                 new AdmissionAdapter(
                         admission,
                         call.info(),
@@ -38,7 +41,8 @@ final class DeleteVerbs {
                         given,
                         true,
                         call.response()::annotate);
-        if (call.info().parts().size() > 1) {
+        AdmissionHook hook = new WriteGuards(admitting, call, true);
+        if (route == Route.DELETE) {
             one(call, context, options, hook);
         } else {
             collection(call, context, options, hook);
@@ -50,7 +54,7 @@ final class DeleteVerbs {
         Deletion deletion = call.store().delete(context, call.info().name(), options, hook);
         boolean accepted =
                 !deletion.immediate() && Boolean.FALSE.equals(options.orphanDependents());
-        byte[] body = call.encoder().object(deletion.object());
+        Body body = call.encoder().object(deletion.object());
         call.answer().send(accepted ? 202 : 200, call.encoder().contentType(), body);
     }
 
@@ -58,7 +62,7 @@ final class DeleteVerbs {
             ResourceCall call, RequestContext context, DeleteOptions options, AdmissionHook hook) {
         ListOptions which = call.query().listOptions();
         Listing listing = call.store().deleteCollection(context, options, which, hook);
-        call.answer().send(200, call.encoder().contentType(), call.encoder().list(listing));
+        call.send(listing);
     }
 
     /** The options in the body, or those in the query if there is no body. */

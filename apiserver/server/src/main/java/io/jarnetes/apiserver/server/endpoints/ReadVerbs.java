@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.endpoints;
 
-import io.jarnetes.apiserver.server.endpoints.encoding.Pieces;
-import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.ListOptions;
+import io.jarnetes.apiserver.server.registry.selectors.FieldSelector;
+import io.jarnetes.apiserver.server.registry.selectors.SelectorException;
 import io.jarnetes.apiserver.server.storage.StoredObject;
 
 /** get, list, watch. */
@@ -15,49 +15,29 @@ final class ReadVerbs {
         this.watches = watches;
     }
 
-    void handle(ResourceCall call) throws InterruptedException {
+    static void get(ResourceCall call) {
         if (call.query().flag("export")) {
             throw ApiException.badRequest(
                     "the export parameter, deprecated since v1.14, is no longer supported");
         }
-        RequestInfo info = call.info();
-        boolean named = info.parts().size() > 1 && !info.parts().get(1).isEmpty();
-        boolean oldWatch = info.verb().equals("watch");
-        if (oldWatch) {
-            watch(call, named);
-        } else if (named) {
-            get(call);
-        } else {
-            list(call);
-        }
-    }
-
-    private static void get(ResourceCall call) {
         String version = call.query().text("resourceVersion");
-        StoredObject object =
-                call.store().get(call.readContext(), call.info().parts().get(1), version);
+        StoredObject object = call.store().get(call.readContext(), call.info().name(), version);
+        call.response().reserve(2L * object.json().length);
         call.answer().send(200, call.encoder().contentType(), call.encoder().object(object));
     }
 
-    private static void list(ResourceCall call) {
+    static void list(ResourceCall call) {
         ListOptions options = call.query().listOptions();
-        Pieces body = call.encoder().list(call.store().list(call.readContext(), options));
-        call.answer().send(200, call.encoder().contentType(), body);
+        call.send(call.store().list(call.readContext(), options));
     }
 
-    /**
-     * @param named whether it is the old {@code /watch/…/NAME}, which watches only that object
-     */
-    private void watch(ResourceCall call, boolean named) throws InterruptedException {
+    void watch(ResourceCall call) throws InterruptedException {
         ListOptions options = call.query().listOptions();
-        if (named) {
-            String name = "metadata.name=" + call.info().parts().get(1);
+        if (!call.info().name().isEmpty()) {
             options =
                     new ListOptions(
                             options.labelSelector(),
-                            options.fieldSelector().isEmpty()
-                                    ? name
-                                    : options.fieldSelector() + "," + name,
+                            onlyNamed(options.fieldSelector(), call.info().name()),
                             options.resourceVersion(),
                             options.resourceVersionMatch(),
                             options.limit(),
@@ -67,5 +47,22 @@ final class ReadVerbs {
                             options.timeout());
         }
         watches.run(call.store(), call.readContext(), options, call.encoder(), call.response());
+    }
+
+    /** A selector that matches no other object than the one for which the watch was authorized. */
+    private static String onlyNamed(String given, String name) {
+        try {
+            FieldSelector selector = FieldSelector.parse(given);
+            if (selector.isEverything()) {
+                return "metadata.name=" + name.replaceAll("[\\\\,=]", "\\\\$0");
+            }
+            if (!name.equals(selector.exactly("metadata.name"))) {
+                throw ApiException.badRequest(
+                        "fieldSelector metadata.name doesn't match requested name");
+            }
+            return given;
+        } catch (SelectorException e) {
+            throw ApiException.badRequest(String.valueOf(e.getMessage()));
+        }
     }
 }

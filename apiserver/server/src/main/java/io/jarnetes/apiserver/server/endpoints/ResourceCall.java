@@ -7,10 +7,12 @@ import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.endpoints.request.Query;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
+import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.FieldValidation;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
+import io.jarnetes.apiserver.server.storage.Listing;
 import java.util.List;
 
 /**
@@ -42,6 +44,23 @@ record ResourceCall(
      */
     String namespace() {
         return definition.namespaced() ? info().namespace() : "";
+    }
+
+    /** Sends a list, as soon as there is memory to encode it. */
+    void send(Listing listing) {
+        stopIfCancelled();
+        response.reserve(encoder.memoryFor(listing));
+        answer.send(200, encoder.contentType(), encoder.list(listing));
+    }
+
+    /**
+     * @throws ApiException 504 if the client has left, or the request has timed out
+     */
+    void stopIfCancelled() {
+        if (response.closed()) {
+            throw ApiException.timeout(
+                    "request did not complete within requested timeout - context canceled", 0);
+        }
     }
 
     RequestContext readContext() {

@@ -7,12 +7,9 @@ import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.schema.Subresource;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
-import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionChain;
-import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
 import io.jarnetes.apiserver.server.endpoints.connect.ConnectChecks;
-import io.jarnetes.apiserver.server.endpoints.connect.ConnectOptions;
 import io.jarnetes.apiserver.server.endpoints.encoding.Accepted;
 import io.jarnetes.apiserver.server.endpoints.encoding.Encoder;
 import io.jarnetes.apiserver.server.endpoints.encoding.TablePrinter;
@@ -32,17 +29,19 @@ import io.jarnetes.apiserver.server.registry.managedfields.ServerSideApply;
 import io.jarnetes.apiserver.server.storage.ListForms;
 import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
 import jakarta.inject.Inject;
-import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Everything below {@code /api/V/} and {@code /apis/G/V/}: finds the resource and passes the
  * request to its verb.
  */
 public final class ResourceHandler implements ApiHandler {
+
+    private static final Set<String> STATUS_WITHOUT_TABLE =
+            Set.of("apiextensions.k8s.io", "apiregistration.k8s.io", "resource.k8s.io");
 
     private final ServedResources table;
     private final Registry registry;
@@ -52,9 +51,8 @@ public final class ResourceHandler implements ApiHandler {
     private final ReadVerbs reads;
     private final WriteVerbs writes;
     private final DeleteVerbs deletes;
-    private final ConnectChecks connections;
+    private final ConnectVerbs connects;
     private final ListForms forms = new ListForms();
-    private final AdmissionChain admission;
 
     /**
      * @param table the resources that are served now; custom ones come and go
@@ -74,8 +72,7 @@ public final class ResourceHandler implements ApiHandler {
             InstantSource clock) {
         this.table = table;
         this.registry = registry;
-        this.connections = new ConnectChecks(registry, clock);
-        this.admission = admission;
+        this.connects = new ConnectVerbs(new ConnectChecks(registry, clock), admission, authorizer);
         this.codec = codec;
         this.converter = converter;
         this.tables = tables;
@@ -95,21 +92,21 @@ public final class ResourceHandler implements ApiHandler {
         RequestInfo info = request.info();
         GroupVersion version = new GroupVersion(info.apiGroup(), info.apiVersion());
         ResourceTable served = table.including(version, info.resource());
-        if (!served.has(version)) {
-            if (served.group(version.group()).isPresent() && !custom(served, version)) {
-                throw ApiException.noSuchResource();
-            }
-            pageNotFound(response);
-            return;
-        }
         ResourceDefinition definition = served.find(version, info.resource()).orElse(null);
-        if (definition == null && !custom(served, version)) {
+        // Slashes at the start don't count for authorization, but no route has them.
+        boolean rooted = !info.path().startsWith("//");
+        if (rooted && definition == null && !custom(served, version)) {
             throw ApiException.noSuchResource();
         }
-        if (definition == null || definition.custom() && !reaches(definition, info)) {
-            pageNotFound(response);
+        if (!rooted
+                || definition == null
+                || (definition.custom() && !Route.reaches(definition, info))) {
+            response.sendText(404, ApiResponse.PLAIN_TEXT, "404 page not found\n");
             return;
         }
+        Route route = Route.of(definition, info, request.method());
+        response.markRouted();
+        BodyValues.reserve(request.body(), response);
         Warnings warnings = new Warnings();
         String deprecated =
                 definition.deprecation().isEmpty()
@@ -119,56 +116,37 @@ public final class ResourceHandler implements ApiHandler {
             response.addHeader("Warning", Warnings.header(deprecated));
         }
         try {
-            Subresource sub = definition.subresource(info.subresource()).orElse(null);
-            if (sub != null) {
-                admitConnection(sub, request, response, warnings);
-                if (connections.answered(request, response)) {
-                    return;
-                }
-            }
-            handle(call(served, definition, request, response, warnings));
+            run(route, request, response, warnings, served, definition);
         } catch (ApiException refused) {
             warnings.headers().forEach(each -> response.addHeader(each.getKey(), each.getValue()));
             throw refused;
         }
     }
 
-    /** Runs admission for requests that connect to a pod, a node or a service. */
-    private void admitConnection(
-            Subresource sub, ApiRequest request, ApiResponse response, Warnings warnings) {
+    private void run(
+            Route route,
+            ApiRequest request,
+            ApiResponse response,
+            Warnings warnings,
+            ResourceTable served,
+            ResourceDefinition definition)
+            throws InterruptedException {
         RequestInfo info = request.info();
-        if (!ConnectChecks.SUBRESOURCES.contains(sub.name()) || sub.name().equals("log")) {
-            return;
+        if (route.lacksName(info)) {
+            // It was authorized as a request for the collection.
+            throw ApiException.badRequest("name must be provided");
         }
-        AdmissionAttributes attributes =
-                new AdmissionAttributes(
-                        Operation.CONNECT,
-                        info.apiGroup(),
-                        info.apiVersion(),
-                        sub.kind().kind(),
-                        info.resource(),
-                        info.subresource(),
-                        info.namespace(),
-                        info.name(),
-                        ConnectOptions.read(sub.kind(), request),
-                        null,
-                        null,
-                        false,
-                        request.user(),
-                        warnings,
-                        response::annotate);
-        admission.mutate(attributes);
-        admission.validate(attributes);
-    }
-
-    private void handle(ResourceCall call) throws Exception {
-        switch (call.request().method()) {
-            case "GET" -> reads.handle(call);
-            case "POST" -> writes.create(call);
-            case "PUT" -> writes.update(call);
-            case "PATCH" -> writes.patch(call);
-            case "DELETE" -> deletes.handle(call);
-            default -> throw ApiException.methodNotAllowed();
+        Supplier<ResourceCall> call = () -> call(served, definition, request, response, warnings);
+        switch (route) {
+            case GET -> ReadVerbs.get(call.get());
+            case LIST -> ReadVerbs.list(call.get());
+            case WATCH -> reads.watch(call.get());
+            case CREATE -> writes.create(call.get());
+            case UPDATE -> writes.update(call.get());
+            case PATCH -> writes.patch(call.get());
+            case DELETE, DELETE_COLLECTION -> deletes.handle(route, call.get());
+            case LOG, STREAM, PROXY ->
+                    connects.handle(route, definition, request, response, warnings);
         }
     }
 
@@ -180,7 +158,6 @@ public final class ResourceHandler implements ApiHandler {
             Warnings warnings) {
         RequestInfo info = request.info();
         GroupVersionKind kind = definition.gvk();
-        List<String> verbs = definition.verbs();
         ResourceDefinition shown = definition;
         if (!info.subresource().isEmpty()) {
             Subresource sub =
@@ -188,10 +165,8 @@ public final class ResourceHandler implements ApiHandler {
                             .subresource(info.subresource())
                             .orElseThrow(ApiException::noSuchResource);
             kind = sub.kind();
-            verbs = sub.verbs();
             shown = withKind(definition, kind);
         }
-        checkVerb(definition, info, verbs, request.method());
         boolean elsewhere = !kind.equals(definition.gvk());
         GroupVersionKind hub = elsewhere ? kind : BuiltInRegistry.hubOf(served, definition);
         Versions versions = new Versions(codec, converter, hub, shown);
@@ -201,7 +176,10 @@ public final class ResourceHandler implements ApiHandler {
                         tables,
                         shown,
                         versions,
-                        Accepted.of(request, codec.hasProtobuf(kind)),
+                        Accepted.of(
+                                request,
+                                codec.hasProtobuf(kind),
+                                hasTable(definition, info.subresource())),
                         new Query(request.query()).text("includeObject"),
                         forms);
         return new ResourceCall(
@@ -220,9 +198,6 @@ public final class ResourceHandler implements ApiHandler {
         if (store.isPresent()) {
             return store.get();
         }
-        if (ConnectChecks.SUBRESOURCES.contains(info.subresource())) {
-            throw ConnectChecks.needsRealNode(info);
-        }
         String what =
                 info.resource() + (info.subresource().isEmpty() ? "" : "/" + info.subresource());
         throw ApiException.notSupportedYet(
@@ -231,42 +206,13 @@ public final class ResourceHandler implements ApiHandler {
                 "it is not implemented yet");
     }
 
-    /**
-     * Checks that a path has the method. As in upstream's routes, its methods follow from the
-     * resource's verbs.
-     */
-    private static void checkVerb(
-            ResourceDefinition definition, RequestInfo info, List<String> verbs, String method) {
-        boolean named = !info.name().isEmpty() && info.parts().size() > 1;
-        boolean scoped = !definition.namespaced() || !info.namespace().isEmpty();
-        boolean misplaced =
-                !definition.namespaced()
-                        && !info.namespace().isEmpty()
-                        && !info.resource().equals("namespaces");
-        // The path across all namespaces exists only for resources that can be listed.
-        boolean unlisted = !scoped && !named && !verbs.contains("list");
-        if (misplaced || unlisted || (named && !scoped)) {
-            throw ApiException.noSuchResource();
-        }
-        boolean watchPath = info.verb().equals("watch") && !method.equals("GET");
-        boolean exists =
-                switch (method) {
-                    case "GET" -> named ? verbs.contains("get") && scoped : verbs.contains("list");
-                    case "POST" ->
-                            verbs.contains("create")
-                                    && scoped
-                                    && named == !info.subresource().isEmpty();
-                    case "PUT" -> named && scoped && verbs.contains("update");
-                    case "PATCH" -> named && scoped && verbs.contains("patch");
-                    case "DELETE" ->
-                            named
-                                    ? verbs.contains("delete") && scoped
-                                    : verbs.contains("deletecollection") && scoped;
-                    default -> false;
-                };
-        if (!exists || watchPath) {
-            throw ApiException.methodNotAllowed();
-        }
+    /** Reviews, and subresources other than status and scale, have no Table form. */
+    private static boolean hasTable(ResourceDefinition definition, String subresource) {
+        return switch (subresource) {
+            case "" -> definition.allows("list");
+            case "status" -> !STATUS_WITHOUT_TABLE.contains(definition.group());
+            default -> subresource.equals("scale");
+        };
     }
 
     private static ResourceDefinition withKind(ResourceDefinition of, GroupVersionKind kind) {
@@ -293,27 +239,5 @@ public final class ResourceHandler implements ApiHandler {
         return served.all().stream()
                 .filter(each -> each.group().equals(version.group()))
                 .allMatch(ResourceDefinition::custom);
-    }
-
-    /**
-     * Whether the path exists: across all namespaces, custom resources can only be listed and
-     * watched.
-     */
-    private static boolean reaches(ResourceDefinition definition, RequestInfo info) {
-        return definition.namespaced()
-                ? !info.namespace().isEmpty() || List.of("list", "watch").contains(info.verb())
-                : info.namespace().isEmpty();
-    }
-
-    private static void pageNotFound(ApiResponse response) {
-        byte[] body = "404 page not found\n".getBytes(StandardCharsets.US_ASCII);
-        response.start(
-                404,
-                List.of(
-                        Map.entry("Content-Type", "text/plain; charset=utf-8"),
-                        Map.entry("X-Content-Type-Options", "nosniff"),
-                        Map.entry("Content-Length", Integer.toString(body.length))));
-        response.write(body);
-        response.end();
     }
 }

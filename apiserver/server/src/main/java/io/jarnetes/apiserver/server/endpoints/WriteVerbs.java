@@ -47,6 +47,14 @@ final class WriteVerbs {
 
     void create(ResourceCall call) {
         RequestContext context = call.writeContext("CreateOptions", List.of());
+        ObjectNode stored =
+                WriteGuards.shrinking(
+                        hook(call, context), call, hook -> created(call, context, hook));
+        int code = stored.path("kind").asString("").equals("Status") ? code(stored) : 201;
+        send(call, code, stored);
+    }
+
+    private ObjectNode created(ResourceCall call, RequestContext context, AdmissionHook hook) {
         ObjectNode object =
                 bodies.read(
                         call.request(),
@@ -54,15 +62,8 @@ final class WriteVerbs {
                         context.fieldValidation(),
                         context.warnings());
         OwnerReferences.dropDoubles(object, false, context.warnings());
-        ObjectNode stored =
-                call.store()
-                        .create(
-                                context,
-                                call.info().name(),
-                                call.versions().toHub(object),
-                                hook(call, context));
-        int code = stored.path("kind").asString("").equals("Status") ? code(stored) : 201;
-        send(call, code, stored);
+        return call.store()
+                .create(context, call.info().name(), call.versions().toHub(object), hook);
     }
 
     private static int code(ObjectNode status) {
@@ -80,14 +81,9 @@ final class WriteVerbs {
         Identity.check(call, object);
         OwnerReferences.dropDoubles(object, false, context.warnings());
         ObjectNode hub = call.versions().toHub(object);
+        UpdateFunction change = UpdateFunction.replacing(current -> hub.deepCopy());
         Updated updated =
-                call.store()
-                        .update(
-                                context,
-                                call.info().name(),
-                                UpdateFunction.replacing(current -> hub.deepCopy()),
-                                false,
-                                creations.before(hook(call, context), call));
+                updated(call, context, change, creations.before(hook(call, context), call));
         send(call, updated.created() ? 201 : 200, updated.object());
     }
 
@@ -95,23 +91,30 @@ final class WriteVerbs {
         Patcher.Type type = patchType(call.request().headers().first("Content-Type"));
         RequestContext context = call.writeContext("PatchOptions", patchErrors(call, type));
         if (type == Patcher.Type.APPLY) {
-            Updated applied = applies.apply(call, context, hook(call, context));
+            Updated applied =
+                    applies.apply(call, context, new WriteGuards(hook(call, context), call, true));
             send(call, applied.created() ? 201 : 200, applied.object());
             return;
         }
         Warnings warnings = call.answer().warnings();
-        Updated updated =
-                call.store()
-                        .update(
-                                context,
-                                call.info().name(),
-                                current -> {
-                                    warnings.clear();
-                                    return patched(call, context, type, current);
-                                },
-                                false,
-                                hook(call, context));
+        UpdateFunction change =
+                current -> {
+                    warnings.clear();
+                    return patched(call, context, type, current);
+                };
+        Updated updated = updated(call, context, change, hook(call, context));
         send(call, updated.created() ? 201 : 200, updated.object());
+    }
+
+    private static Updated updated(
+            ResourceCall call,
+            RequestContext context,
+            UpdateFunction change,
+            AdmissionHook admission) {
+        return WriteGuards.shrinking(
+                admission,
+                call,
+                hook -> call.store().update(context, call.info().name(), change, false, hook));
     }
 
     private static List<FieldError> patchErrors(ResourceCall call, Patcher.Type type) {
@@ -195,7 +198,7 @@ final class WriteVerbs {
     }
 
     private static Patcher.Type patchType(@Nullable String contentType) {
-        String name = contentType == null ? "" : contentType.split(";")[0].strip();
+        String name = contentType == null ? "" : contentType.split(";", -1)[0].strip();
         for (Patcher.Type type : Patcher.Type.values()) {
             if (type.contentType().equals(name)) {
                 return type;

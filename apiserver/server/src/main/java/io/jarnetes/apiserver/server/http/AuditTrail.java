@@ -42,7 +42,7 @@ final class AuditTrail {
     private final Verdict verdict;
     private final Instant received;
     private final ObjectNode annotations = Trees.object();
-    private final @Nullable JsonNode body;
+    private @Nullable JsonNode body;
     private @Nullable UserInfo impersonated;
     private String constraint = "";
 
@@ -58,20 +58,17 @@ final class AuditTrail {
         this.user = user;
         this.verdict = verdict;
         this.received = auditor.clock().instant();
-        this.body = user == null || !asked.resourceRequest() ? null : requestBody();
         if (verdict.level() == Level.REQUEST_RESPONSE || DELETING.contains(asked.verb())) {
             exchange.keepBody();
         }
     }
 
-    private @Nullable JsonNode requestBody() {
-        return exchange.body().length == 0
-                ? null
-                : auditor.bodies()
-                        .request(
-                                asked,
-                                exchange.headers().get("Content-Type", "application/json"),
-                                exchange.body());
+    /** Takes the request's body, which is read only if the request is authorized. */
+    void body(byte[] bytes) {
+        if (bytes.length > 0 && asked.resourceRequest()) {
+            String type = exchange.headers().get("Content-Type", "application/json");
+            body = auditor.bodies().request(asked, type, bytes);
+        }
     }
 
     /**

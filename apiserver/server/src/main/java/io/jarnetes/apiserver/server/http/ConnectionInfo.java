@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.http;
 
+import io.jarnetes.net.server.ClientConnection;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
@@ -16,13 +17,16 @@ import javax.net.ssl.SSLPeerUnverifiedException;
  *     handshake only proved that the client has the key
  */
 record ConnectionInfo(
-        InetSocketAddress remote, boolean tls, List<X509Certificate> clientCertificates) {
+        InetSocketAddress remote,
+        boolean tls,
+        List<X509Certificate> clientCertificates,
+        ClientConnection client) {
 
-    static ConnectionInfo of(Channel channel) {
+    static ConnectionInfo of(Channel channel, ClientConnection client) {
         SslHandler ssl = channel.pipeline().get(SslHandler.class);
         InetSocketAddress remote = (InetSocketAddress) channel.remoteAddress();
         if (ssl == null) {
-            return new ConnectionInfo(remote, false, List.of());
+            return new ConnectionInfo(remote, false, List.of(), client);
         }
         List<X509Certificate> chain = new ArrayList<>();
         try {
@@ -34,6 +38,6 @@ record ConnectionInfo(
         } catch (SSLPeerUnverifiedException e) {
             // The client sent no certificate.
         }
-        return new ConnectionInfo(remote, true, List.copyOf(chain));
+        return new ConnectionInfo(remote, true, List.copyOf(chain), client);
     }
 }

@@ -1,156 +1,108 @@
 package io.jarnetes.apiserver.server.http;
 
+import io.jarnetes.net.server.ClientConnection;
+import io.jarnetes.net.server.RequestDecoder;
 import io.jarnetes.net.server.ResponseClosedException;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
-import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
-import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpUtil;
-import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
-import io.netty.handler.codec.http.TooLongHttpHeaderException;
-import io.netty.handler.codec.http.TooLongHttpLineException;
-import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.util.ReferenceCountUtil;
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.Queue;
+import io.netty.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects a request and passes it to the application. There is one handler for each HTTP/1.1
- * connection and each HTTP/2 stream. It runs on the event loop. Requests of one HTTP/1.1 connection
- * are served one after the other.
+ * Passes a request to the application as soon as its head has arrived. There is one handler for
+ * each HTTP/1.1 connection and each HTTP/2 stream. It runs on the event loop. The next request of
+ * an HTTP/1.1 connection is decoded only when the response to the last one has left.
  */
 final class ExchangeHandler extends ChannelInboundHandlerAdapter {
 
-    /** Upstream's limit of a request body. */
-    static final int MAX_BODY_BYTES = 3 * 1024 * 1024;
+    /** An estimate for a request's thread and objects, without its head and body. */
+    private static final int REQUEST_BYTES = 16 * 1024;
 
-    /** How much of a larger body is read and thrown away before the connection is closed. */
+    /** How much of an unwanted body is thrown away before the connection is closed. */
     private static final int MAX_DRAINED_BYTES = 64 * 1024 * 1024;
 
     /**
-     * How long a connection stays open after a refusal, and after the last bytes that the client
-     * still sends.
+     * A connection that has to end stays open until its client has been silent for this long.
+     * Otherwise a client that is still writing would get a reset instead of the response.
      */
-    private static final long LINGER_MILLIS = 500;
+    private static final long LINGER_MILLIS = 1_000;
 
-    private static final int MAX_LINGERS = 20;
+    private static final int MAX_LINGERS = 30;
 
     private final ConnectionInfo connection;
-    private final Application application;
+    private final Protocols.Server server;
     private final RequestExecutor executor;
-    private final InFlight inFlight;
-    private final Queue<HttpObject> waiting = new ArrayDeque<>();
+    private final Inflow inflow;
 
-    private @Nullable HttpRequest head;
-    private ByteArrayOutputStream body = new ByteArrayOutputStream(0);
-    private int drained;
-    private boolean hasRead;
     private @Nullable ServerExchange current;
+    private @Nullable Charge charge;
+    private boolean answered;
+    private boolean refused;
+    private boolean hasRead;
 
     ExchangeHandler(
             ConnectionInfo connection,
-            Application application,
+            Protocols.Server server,
             RequestExecutor executor,
-            InFlight inFlight) {
+            Inflow inflow) {
         this.connection = connection;
-        this.application = application;
+        this.server = server;
         this.executor = executor;
-        this.inFlight = inFlight;
+        this.inflow = inflow;
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        switch (message) {
-            case HttpObject part when current != null -> waiting.add(part);
-            case HttpObject part -> receive(context, part);
-            case WebSocketFrame frame -> receiveFrame(context, frame);
-            default -> ReferenceCountUtil.release(message);
+        try {
+            if (message instanceof HttpObject part && !refused) {
+                receive(context, part);
+            } else if (message instanceof WebSocketFrame frame) {
+                WebSockets.receive(context.channel(), frame);
+            }
+        } finally {
+            ReferenceCountUtil.release(message);
         }
     }
 
     private void receive(ChannelHandlerContext context, HttpObject part) {
-        try {
-            if (part.decoderResult().isFailure()) {
-                boolean tooLong =
-                        part.decoderResult().cause() instanceof TooLongHttpHeaderException
-                                || part.decoderResult().cause() instanceof TooLongHttpLineException;
-                refuse(
-                        context,
-                        tooLong
-                                ? HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE
-                                : HttpResponseStatus.BAD_REQUEST);
-                return;
-            }
-            if (part instanceof HttpRequest request) {
-                head = request;
-                body = new ByteArrayOutputStream(0);
-                drained = 0;
-                if (HttpUtil.is100ContinueExpected(request)) {
-                    context.writeAndFlush(
-                            new DefaultFullHttpResponse(
-                                    HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
-                }
-            }
-            if (part instanceof HttpContent content) {
-                collect(context, content);
-            }
-            HttpRequest whole = head;
-            if (part instanceof LastHttpContent && whole != null) {
-                head = null;
-                dispatch(context, whole);
-            }
-        } finally {
-            ReferenceCountUtil.release(part);
-        }
-    }
-
-    private void collect(ChannelHandlerContext context, HttpContent content) {
-        int size = content.content().readableBytes();
-        if (drained > 0 || body.size() + size > MAX_BODY_BYTES) {
-            drained += Math.max(size, 1);
-            if (drained > MAX_DRAINED_BYTES) {
-                head = null;
-                refuse(context, HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE);
-            }
+        Malformed malformed = Malformed.find(part, inflow instanceof Inflow.Http1);
+        if (malformed != null) {
+            refuse(context, malformed);
             return;
         }
-        byte[] bytes = new byte[size];
-        content.content().readBytes(bytes);
-        body.writeBytes(bytes);
+        if (part instanceof HttpRequest head) {
+            begin(context, head);
+        }
+        ServerExchange exchange = current;
+        if (part instanceof HttpContent content && exchange != null) {
+            exchange.body().add(content.content(), part instanceof LastHttpContent);
+            if (exchange.body().received() > MAX_DRAINED_BYTES) {
+                context.close();
+            } else if (answered && exchange.body().complete()) {
+                finish(context, exchange);
+            }
+        }
     }
 
-    /**
-     * Refuses a request as Go's server does: the body is the status, and the connection is closed.
-     * It stays open a little, so that a client that is still writing can read the response.
-     */
-    private void refuse(ChannelHandlerContext context, HttpResponseStatus status) {
-        DefaultFullHttpResponse response =
-                new DefaultFullHttpResponse(
-                        HttpVersion.HTTP_1_1,
-                        status,
-                        Unpooled.copiedBuffer(status.toString(), StandardCharsets.US_ASCII));
-        response.headers()
-                .set("Content-Type", "text/plain; charset=utf-8")
-                .set("Connection", HttpHeaderValues.CLOSE)
-                .set("Content-Length", response.content().readableBytes());
-        context.writeAndFlush(response);
-        linger(context, MAX_LINGERS);
+    private void refuse(ChannelHandlerContext context, Malformed malformed) {
+        refused = true;
+        if (current == null || current.takeOver()) {
+            context.writeAndFlush(malformed.response());
+        }
+        if (inflow instanceof Inflow.Http1) {
+            linger(context, MAX_LINGERS);
+        } else {
+            context.close();
+        }
     }
 
     private void linger(ChannelHandlerContext context, int times) {
@@ -163,7 +115,8 @@ final class ExchangeHandler extends ChannelInboundHandlerAdapter {
                         context.close();
                     }
                 };
-        context.executor().schedule(look, LINGER_MILLIS, TimeUnit.MILLISECONDS);
+        Future<?> timer = context.executor().schedule(look, LINGER_MILLIS, TimeUnit.MILLISECONDS);
+        context.channel().closeFuture().addListener(_ -> timer.cancel(false));
     }
 
     @Override
@@ -172,84 +125,94 @@ final class ExchangeHandler extends ChannelInboundHandlerAdapter {
         context.fireChannelReadComplete();
     }
 
-    private void dispatch(ChannelHandlerContext context, HttpRequest request) {
-        byte[] bytes = body.toByteArray();
-        body = new ByteArrayOutputStream(0);
-        ServerExchange[] self = new ServerExchange[1];
+    private void begin(ChannelHandlerContext context, HttpRequest head) {
+        ClientConnection client = connection.client();
+        RequestBody body = new RequestBody(context.channel(), client, inflow, head);
         ServerExchange exchange =
                 new ServerExchange(
                         context.channel(),
                         connection,
-                        request,
-                        bytes,
-                        drained > 0,
-                        () -> finished(context, self[0]));
-        self[0] = exchange;
-        current = exchange;
-        inFlight.add(exchange);
-        try {
-            executor.execute(
-                    request,
-                    () -> {
-                        try {
-                            application.serve(exchange);
-                        } catch (ResponseClosedException gone) {
-                            exchange.abort();
-                        } finally {
-                            inFlight.remove(exchange);
-                        }
-                    });
-        } catch (RejectedExecutionException e) {
-            inFlight.remove(exchange);
-            Channel whole = context.channel().parent();
-            (whole == null ? context.channel() : whole).close();
-        }
-    }
-
-    private void finished(ChannelHandlerContext context, ServerExchange exchange) {
-        if (current != exchange) {
+                        head,
+                        body,
+                        server.memory(),
+                        () -> sent(context));
+        Charge taken =
+                new Charge(
+                        client,
+                        REQUEST_BYTES
+                                + RequestDecoder.weight(head)
+                                + RequestTarget.weight(head.uri()));
+        if (client.dropped()) {
             return;
         }
-        current = null;
-        HttpObject next;
-        while (current == null && (next = waiting.poll()) != null) {
-            receive(context, next);
-        }
-    }
-
-    private void receiveFrame(ChannelHandlerContext context, WebSocketFrame frame) {
+        current = exchange;
+        charge = taken;
+        answered = false;
+        server.inFlight().add(exchange);
+        client.handlerStarted();
         try {
-            switch (frame) {
-                case CloseWebSocketFrame close ->
-                        context.writeAndFlush(close.retainedDuplicate())
-                                .addListener(ChannelFutureListener.CLOSE);
-                case PingWebSocketFrame ping ->
-                        context.writeAndFlush(new PongWebSocketFrame(ping.content().retain()));
-                default -> {
-                    // Data from the client of a watch is ignored.
-                }
-            }
-        } finally {
-            frame.release();
+            executor.execute(head, () -> serve(exchange, taken));
+        } catch (RejectedExecutionException e) {
+            server.inFlight().remove(exchange);
+            client.cut();
         }
     }
 
-    @Override
-    public void channelWritabilityChanged(ChannelHandlerContext context) {
-        ServerExchange exchange = current;
-        if (exchange != null) {
-            exchange.writabilityChanged();
+    /** Runs on the request's thread. */
+    private void serve(ServerExchange exchange, Charge taken) {
+        try {
+            if (!exchange.closed()) {
+                server.application().serve(exchange);
+            }
+        } catch (ResponseClosedException gone) {
+            exchange.abort();
+        } finally {
+            exchange.releaseMemory();
+            taken.release();
+            connection.client().handlerEnded();
+            server.inFlight().remove(exchange);
         }
-        context.fireChannelWritabilityChanged();
+    }
+
+    /** The whole response has left. */
+    private void sent(ChannelHandlerContext context) {
+        ServerExchange exchange = current;
+        if (exchange == null) {
+            return;
+        }
+        answered = true;
+        exchange.body().discard();
+        if (exchange.body().complete()) {
+            finish(context, exchange);
+        } else if (exchange.endsConnection()) {
+            linger(context, MAX_LINGERS);
+        }
+    }
+
+    private void finish(ChannelHandlerContext context, ServerExchange exchange) {
+        forget();
+        if (exchange.endsConnection()) {
+            context.close();
+        } else {
+            inflow.finish();
+        }
+    }
+
+    private void forget() {
+        if (charge != null) {
+            charge.release();
+        }
+        charge = null;
+        current = null;
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        waiting.forEach(ReferenceCountUtil::release);
-        waiting.clear();
         ServerExchange exchange = current;
         if (exchange != null) {
-            exchange.peerGone();
+            forget();
+            exchange.stop();
+            exchange.body().discard();
         }
         context.fireChannelInactive();
     }
@@ -258,5 +221,24 @@ final class ExchangeHandler extends ChannelInboundHandlerAdapter {
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         // A reset or a broken TLS record: the client is gone, and no response can reach it.
         context.close();
+    }
+
+    /** A request counts until both its thread and its channel are done with it. */
+    private static final class Charge {
+        private final ClientConnection client;
+        private final long bytes;
+        private final AtomicInteger users = new AtomicInteger(2);
+
+        Charge(ClientConnection client, long bytes) {
+            this.client = client;
+            this.bytes = bytes;
+            client.charge(bytes);
+        }
+
+        void release() {
+            if (users.decrementAndGet() == 0) {
+                client.charge(-bytes);
+            }
+        }
     }
 }

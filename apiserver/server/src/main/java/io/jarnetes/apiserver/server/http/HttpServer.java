@@ -1,7 +1,9 @@
 package io.jarnetes.apiserver.server.http;
 
+import io.jarnetes.apiserver.server.http.memory.ServerMemory;
 import io.jarnetes.base.NettyTransport;
 import io.jarnetes.base.tls.Tls;
+import io.jarnetes.net.server.ClientConnection;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -54,6 +56,7 @@ public final class HttpServer implements AutoCloseable {
     private final ChannelGroup connections =
             new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
     private final InFlight inFlight = new InFlight();
+    private final ServerMemory memory = ServerMemory.of(Runtime.getRuntime().maxMemory());
     private @Nullable Channel listener;
 
     /**
@@ -102,18 +105,20 @@ public final class HttpServer implements AutoCloseable {
 
     private void accept(Channel channel) {
         connections.add(channel);
+        ClientConnection client = new ClientConnection(channel, memory.connections());
         Protocols.Server server =
                 new Protocols.Server(
                         exchange -> application.join().serve(exchange),
                         executor,
                         inFlight,
+                        memory,
                         options.maxStreams());
-        Runnable secure = () -> Protocols.install(channel, tlsHandler(channel), server);
+        Runnable secure = () -> Protocols.install(channel, client, tlsHandler(channel), server);
         if (options.plainLoopback() && PlainLoopback.allows(channel.remoteAddress())) {
             channel.pipeline()
                     .addLast(
                             new PlainLoopback(
-                                    secure, () -> Protocols.installPlain(channel, server)));
+                                    secure, () -> Protocols.installPlain(channel, client, server)));
         } else {
             secure.run();
         }

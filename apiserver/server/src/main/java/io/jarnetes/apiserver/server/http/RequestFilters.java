@@ -27,14 +27,12 @@ import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.net.server.ResponseClosedException;
 import io.jarnetes.text.GoDuration;
 import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.codec.http.QueryStringDecoder;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -48,9 +46,6 @@ import org.jspecify.annotations.Nullable;
  * Each {@code with...} method is one step, which calls the next.
  */
 public final class RequestFilters implements Application {
-
-    private static final Set<String> LONG_SUBRESOURCES =
-            Set.of("attach", "exec", "proxy", "log", "portforward");
 
     private final Authenticator authenticator;
     private final Authorizer authorizer;
@@ -139,11 +134,11 @@ public final class RequestFilters implements Application {
         if (!settings.strictTransport().isEmpty()) {
             exchange.preset("Strict-Transport-Security", settings.strictTransport());
         }
-        QueryStringDecoder uri = new QueryStringDecoder(exchange.uri());
-        Map<String, List<String>> query = QueryStrings.parse(uri.rawQuery());
+        RequestTarget target = RequestTarget.parse(exchange.uri());
+        Map<String, List<String>> query = target.query();
         RequestInfo info;
         try {
-            info = RequestInfoResolver.resolve(exchange.method(), uri.path(), query);
+            info = RequestInfoResolver.resolve(exchange.method(), target.path(), query);
         } catch (IllegalArgumentException e) {
             Answers.internalError(
                     exchange,
@@ -159,8 +154,7 @@ public final class RequestFilters implements Application {
         } catch (ApiException refused) {
             exchange.refusal(refused.status());
             if (auditor != null && exchange.trail() == null) {
-                auditor.refused(
-                        exchange, attributes(UserInfo.anonymous(), info, query), refused.status());
+                auditor.refused(exchange, info.attributes(UserInfo.anonymous()), refused.status());
             }
             failures.answer(exchange, refused, query);
         } catch (ResponseClosedException gone) {
@@ -175,7 +169,10 @@ public final class RequestFilters implements Application {
         if (trail != null) {
             trail.complete();
         }
-        metrics.served(info, query, exchange.status(), start);
+        // Otherwise anybody could create series without end, by inventing resources.
+        if (exchange.routed()) {
+            metrics.served(info, query, exchange.status(), start);
+        }
     }
 
     private static String auditId(HttpHeaders headers) {
@@ -197,7 +194,7 @@ public final class RequestFilters implements Application {
                 && ThreadLocalRandom.current().nextDouble() < settings.goawayChance()) {
             exchange.askToReconnect();
         }
-        if (longRunning(info)) {
+        if (info.longRunning()) {
             exchange.markLongRunning();
             withIdentity(exchange, info, query);
             return;
@@ -237,8 +234,8 @@ public final class RequestFilters implements Application {
         if (cors.answers(exchange)) {
             return;
         }
-        UserInfo user = authenticate(exchange, info.path());
-        Attributes asked = attributes(user, info, query);
+        UserInfo user = identify(exchange, info.path());
+        Attributes asked = info.attributes(user);
         AuditTrail trail = auditor == null ? null : auditor.begin(exchange, asked, user);
         exchange.trail(trail);
         if (trail != null && !trail.received()) {
@@ -250,7 +247,7 @@ public final class RequestFilters implements Application {
         if (trail != null && user != real) {
             trail.impersonates(user, impersonation.constraint(real));
         }
-        withFlowControl(exchange, info, query, attributes(user, info, query));
+        withFlowControl(exchange, info, query, info.attributes(user));
     }
 
     private void withFlowControl(
@@ -322,17 +319,25 @@ public final class RequestFilters implements Application {
             Attributes asked)
             throws Exception {
         authorize(asked, exchange.trail());
-        if (exchange.bodyTooLarge()) {
-            throw ApiException.requestEntityTooLarge("limit is " + ExchangeHandler.MAX_BODY_BYTES);
-        }
         dispatch(exchange, info, query, asked.user());
     }
 
-    private static boolean longRunning(RequestInfo info) {
-        return info.isResourceRequest()
-                && (info.verb().equals("watch")
-                        || info.verb().equals("proxy")
-                        || LONG_SUBRESOURCES.contains(info.subresource()));
+    /** As upstream, gives a client without credentials one request for each HTTP/2 connection. */
+    private UserInfo identify(ServerExchange exchange, String path) {
+        boolean known = false;
+        try {
+            UserInfo user = authenticate(exchange, path);
+            known =
+                    !user.name().equals(UserInfo.ANONYMOUS)
+                            && !user.inGroup(UserInfo.GROUP_UNAUTHENTICATED);
+            return user;
+        } finally {
+            if (known) {
+                exchange.connection().client().markAuthenticated();
+            } else {
+                exchange.askToReconnect();
+            }
+        }
     }
 
     private UserInfo authenticate(ServerExchange exchange, String path) {
@@ -359,26 +364,6 @@ public final class RequestFilters implements Application {
         throw ApiException.unauthorized();
     }
 
-    private static Attributes attributes(
-            UserInfo user, RequestInfo info, Map<String, List<String>> query) {
-        if (!info.isResourceRequest()) {
-            return Attributes.path(user, info.verb(), info.path());
-        }
-        return new Attributes(
-                user,
-                info.verb(),
-                info.namespace(),
-                info.apiGroup(),
-                info.apiVersion(),
-                info.resource(),
-                info.subresource(),
-                info.name(),
-                true,
-                info.path(),
-                query.getOrDefault("fieldSelector", List.of("")).getFirst(),
-                query.getOrDefault("labelSelector", List.of("")).getFirst());
-    }
-
     private void authorize(Attributes asked, @Nullable AuditTrail trail) {
         Decision decision = authorizer.authorize(asked);
         if (trail != null) {
@@ -390,6 +375,20 @@ public final class RequestFilters implements Application {
         }
         metrics.authorized(decision.verdict() == Decision.Verdict.DENY ? "denied" : "no-opinion");
         throw Forbidden.exception(asked, decision.reason());
+    }
+
+    /** Requests that only read have no use for a body, and anonymous clients may send some. */
+    private static byte[] body(ServerExchange exchange) {
+        boolean reads = exchange.method().equals("GET") || exchange.method().equals("HEAD");
+        byte[] body = reads ? new byte[0] : exchange.readBody();
+        if (exchange.closed() && !exchange.longRunning()) {
+            throw new ResponseClosedException("the client closed the connection");
+        }
+        AuditTrail trail = exchange.trail();
+        if (trail != null) {
+            trail.body(body);
+        }
+        return body;
     }
 
     private void dispatch(
@@ -408,7 +407,7 @@ public final class RequestFilters implements Application {
                         info.path(),
                         query,
                         new Headers(headers),
-                        exchange.body(),
+                        body(exchange),
                         user,
                         info,
                         clock.instant().plus(settings.requestTimeout()));

@@ -1,9 +1,8 @@
 package io.jarnetes.apiserver.server.http;
 
+import io.jarnetes.apiserver.server.http.memory.Outbox;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.DefaultLastHttpContent;
@@ -16,7 +15,9 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http2.Http2StreamChannel;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,14 +34,18 @@ final class ResponseWriter implements ServerExchange.AnswerWriter {
 
     private final ServerExchange exchange;
     private final Channel channel;
+    private final Outbox outbox;
+    private final Runnable whenSent;
     private byte @Nullable [] last;
 
     /** Whether the response has no body, whatever is written, as for HEAD. */
     private boolean bodyless;
 
-    private boolean closeAfter;
+    private volatile boolean closeAfter;
 
-    ResponseWriter(ServerExchange exchange) {
+    ResponseWriter(ServerExchange exchange, Outbox outbox, Runnable whenSent) {
+        this.outbox = outbox;
+        this.whenSent = whenSent;
         this.exchange = exchange;
         this.channel = exchange.channel();
     }
@@ -77,29 +82,47 @@ final class ResponseWriter implements ServerExchange.AnswerWriter {
     }
 
     private void frame(HttpResponse response) {
-        boolean length = response.headers().contains(HttpHeaderNames.CONTENT_LENGTH);
-        if (!length && !bodyless) {
-            // Written as Go writes it; HTTP/2's codec drops it.
+        if (channel instanceof Http2StreamChannel) {
+            return;
+        }
+        boolean open = !bodyless && !response.headers().contains(HttpHeaderNames.CONTENT_LENGTH);
+        boolean old = exchange.head().protocolVersion().equals(HttpVersion.HTTP_1_0);
+        if (open && !old) {
             response.headers().set("Transfer-Encoding", HttpHeaderValues.CHUNKED);
         }
-        closeAfter = !HttpUtil.isKeepAlive(exchange.head()) || exchange.bodyTooLarge();
+        closeAfter =
+                (open && old)
+                        || !HttpUtil.isKeepAlive(exchange.head())
+                        || !exchange.body().allowsKeepAlive();
         if (closeAfter) {
             response.headers().set("Connection", HttpHeaderValues.CLOSE);
-        } else if (exchange.head().protocolVersion().equals(HttpVersion.HTTP_1_0)) {
+        } else if (old) {
             response.headers().set("Connection", HttpHeaderValues.KEEP_ALIVE);
         }
     }
 
+    boolean endsConnection() {
+        return closeAfter;
+    }
+
+    /** Parts of a long array are copied, so that an unread one doesn't keep the whole in memory. */
     @Override
     public void write(byte[] bytes) {
-        if (bodyless || bytes.length == 0) {
-            return;
-        }
-        byte[] before = last;
-        last = bytes;
-        if (before != null) {
-            channel.write(content(before), channel.voidPromise());
-        }
+        int from = 0;
+        do {
+            byte[] before = last;
+            last = null;
+            if (before != null) {
+                channel.write(content(before), outbox.promise(before.length));
+            }
+            outbox.awaitRoom(bytes);
+            if (bodyless || bytes.length == 0) {
+                return;
+            }
+            int size = Math.min(bytes.length - from, outbox.partBytes());
+            last = size == bytes.length ? bytes : Arrays.copyOfRange(bytes, from, from + size);
+            from += size;
+        } while (from < bytes.length);
     }
 
     @Override
@@ -109,7 +132,7 @@ final class ResponseWriter implements ServerExchange.AnswerWriter {
         if (bytes == null) {
             channel.flush();
         } else {
-            channel.writeAndFlush(content(bytes), channel.voidPromise());
+            channel.writeAndFlush(content(bytes), outbox.promise(bytes.length));
         }
     }
 
@@ -117,18 +140,20 @@ final class ResponseWriter implements ServerExchange.AnswerWriter {
         return new DefaultHttpContent(Unpooled.wrappedBuffer(bytes));
     }
 
+    /** Sends a short body and ends, without blocking or throwing. */
+    void endWith(byte[] body) {
+        last = bodyless ? null : body;
+        end();
+    }
+
     @Override
     public void end() {
         byte[] bytes = last;
         last = null;
-        ChannelFuture sent =
-                channel.writeAndFlush(
-                        bytes == null
-                                ? LastHttpContent.EMPTY_LAST_CONTENT
-                                : new DefaultLastHttpContent(Unpooled.wrappedBuffer(bytes)));
-        if (closeAfter) {
-            sent.addListener(ChannelFutureListener.CLOSE);
-        }
-        exchange.done();
+        channel.writeAndFlush(
+                bytes == null
+                        ? LastHttpContent.EMPTY_LAST_CONTENT
+                        : new DefaultLastHttpContent(Unpooled.wrappedBuffer(bytes)),
+                outbox.promise(bytes == null ? 0 : bytes.length).addListener(_ -> whenSent.run()));
     }
 }

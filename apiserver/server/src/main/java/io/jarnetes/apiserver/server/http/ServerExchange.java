@@ -2,6 +2,9 @@ package io.jarnetes.apiserver.server.http;
 
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.errors.ApiStatus;
+import io.jarnetes.apiserver.server.http.memory.Holder;
+import io.jarnetes.apiserver.server.http.memory.Outbox;
+import io.jarnetes.apiserver.server.http.memory.ServerMemory;
 import io.jarnetes.net.server.ResponseClosedException;
 import io.jarnetes.net.server.Tunnel;
 import io.netty.channel.Channel;
@@ -19,10 +22,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,14 +33,14 @@ import org.jspecify.annotations.Nullable;
  * thread writes the response, and an event loop closes it when the client disconnects. After a
  * time-out, {@link Deadlines} sends the response, unless the other thread has begun one.
  */
-final class ServerExchange implements ApiResponse {
+final class ServerExchange implements ApiResponse, Holder {
 
     private final Channel channel;
     private final ConnectionInfo connection;
     private final HttpRequest head;
-    private final byte[] body;
-    private final boolean bodyTooLarge;
-    private final Runnable whenDone;
+    private final RequestBody body;
+    private final ServerMemory memory;
+    private final Outbox outbox;
     private final ResponseWriter answer;
 
     private static final byte[] TIMED_OUT =
@@ -49,15 +51,14 @@ final class ServerExchange implements ApiResponse {
 
     private final Map<String, String> presets = new ConcurrentHashMap<>();
     private final List<Map.Entry<String, String>> added = new ArrayList<>();
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition writable = lock.newCondition();
-    private final List<Runnable> closeActions = new ArrayList<>();
-    private volatile boolean closed;
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private volatile boolean longRunning;
     private final AtomicBoolean started = new AtomicBoolean();
     private volatile boolean timedOut;
+    private volatile boolean takenOver;
     private volatile boolean ended;
     private volatile int status;
+    private boolean routed;
     private @Nullable AuditTrail trail;
     private @Nullable Runnable onStart;
     private @Nullable ApiStatus refusal;
@@ -66,22 +67,22 @@ final class ServerExchange implements ApiResponse {
     private AnswerWriter writer;
 
     /**
-     * @param whenDone called once, when the response is complete or the client is gone
+     * @param whenDone called once, on the event loop, when the whole response has left
      */
     ServerExchange(
             Channel channel,
             ConnectionInfo connection,
             HttpRequest head,
-            byte[] body,
-            boolean bodyTooLarge,
+            RequestBody body,
+            ServerMemory memory,
             Runnable whenDone) {
         this.channel = channel;
         this.connection = connection;
         this.head = head;
         this.body = body;
-        this.bodyTooLarge = bodyTooLarge;
-        this.whenDone = whenDone;
-        this.answer = new ResponseWriter(this);
+        this.memory = memory;
+        this.outbox = new Outbox(channel, memory.backlog(), this);
+        this.answer = new ResponseWriter(this, outbox, whenDone);
         this.writer = answer;
     }
 
@@ -120,12 +121,34 @@ final class ServerExchange implements ApiResponse {
         return head.headers();
     }
 
-    byte[] body() {
+    RequestBody body() {
         return body;
     }
 
-    boolean bodyTooLarge() {
-        return bodyTooLarge;
+    /** See {@link RequestBody#read}. */
+    byte[] readBody() {
+        return body.read(memory.bodies(), this);
+    }
+
+    @Override
+    public void reserve(long bytes) {
+        if (bytes > ServerMemory.SMALL_BYTES) {
+            memory.responses().reserve(this, bytes);
+        }
+    }
+
+    void releaseMemory() {
+        memory.bodies().release(this);
+        memory.responses().release(this);
+    }
+
+    @Override
+    public long stalledNanos() {
+        return Math.max(body.stalledNanos(), outbox.stalledNanos());
+    }
+
+    boolean endsConnection() {
+        return answer.endsConnection();
     }
 
     int status() {
@@ -163,6 +186,15 @@ final class ServerExchange implements ApiResponse {
     }
 
     @Override
+    public void markRouted() {
+        routed = true;
+    }
+
+    boolean routed() {
+        return routed;
+    }
+
+    @Override
     public void annotate(String key, String value) {
         if (trail != null) {
             trail.annotate(key, value);
@@ -172,8 +204,8 @@ final class ServerExchange implements ApiResponse {
     @Override
     public void start(int code, List<Map.Entry<String, String>> headers) {
         if (!started.compareAndSet(false, true)) {
-            if (timedOut) {
-                throw new ResponseClosedException("the request took too long");
+            if (timedOut || takenOver) {
+                throw new ResponseClosedException("the request has been answered already");
             }
             throw new IllegalStateException("the response was already started");
         }
@@ -186,7 +218,7 @@ final class ServerExchange implements ApiResponse {
             trail.started();
         }
         if (code == 200 && longRunning && WebSockets.isUpgrade(head)) {
-            writer = WebSockets.accept(this, contentType);
+            writer = WebSockets.accept(this, outbox, contentType);
             return;
         }
         answer.begin(code, Stream.concat(added.stream(), headers.stream()), presets);
@@ -217,33 +249,10 @@ final class ServerExchange implements ApiResponse {
 
     @Override
     public void write(byte[] bytes) {
-        awaitWritable();
         if (kept != null) {
             kept.writeBytes(bytes);
         }
         writer.write(bytes);
-    }
-
-    /** Blocks while the client reads slowly, so that the buffer stays bounded. */
-    void awaitWritable() {
-        if (!closed && channel.isWritable()) {
-            return;
-        }
-        channel.flush();
-        lock.lock();
-        try {
-            while (!closed && !channel.isWritable()) {
-                writable.await();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ResponseClosedException("interrupted while waiting for a slow client");
-        } finally {
-            lock.unlock();
-        }
-        if (closed) {
-            throw new ResponseClosedException("the client closed the connection");
-        }
     }
 
     @Override
@@ -341,66 +350,48 @@ final class ServerExchange implements ApiResponse {
                             Map.entry("Content-Type", "text/plain; charset=utf-8"),
                             Map.entry("Content-Length", String.valueOf(TIMED_OUT.length))),
                     presets);
-            writer.write(TIMED_OUT);
-            writer.end();
+            answer.endWith(TIMED_OUT);
         } else {
             abort();
         }
         stop();
     }
 
+    /** Stops the request. Returns whether the caller may send a response, as none has begun. */
+    boolean takeOver() {
+        takenOver = true;
+        boolean first = started.compareAndSet(false, true);
+        if (first) {
+            ended = true;
+            status = HttpResponseStatus.BAD_REQUEST.code();
+        }
+        stop();
+        return first;
+    }
+
+    @Override
+    public void cancel() {
+        if (!closed()) {
+            // First, so that a watch which stops can't end its response as if it were complete.
+            channel.close();
+            stop();
+        }
+    }
+
     @Override
     public boolean closed() {
-        return closed;
+        return closed.isDone();
     }
 
     @Override
     public void onClose(Runnable action) {
-        lock.lock();
-        try {
-            if (!closed) {
-                closeActions.add(action);
-                return;
-            }
-        } finally {
-            lock.unlock();
-        }
-        action.run();
+        closed.thenRun(action);
     }
 
-    /** The client is gone. Called on the event loop. */
-    void peerGone() {
-        stop();
-        whenDone.run();
-    }
-
-    /** The server stops: wakes the thread if it waits, and lets its next write fail. */
+    /** Wakes the request's thread if it waits, and lets its next write fail. */
     void stop() {
-        List<Runnable> actions;
-        lock.lock();
-        try {
-            closed = true;
-            writable.signalAll();
-            actions = List.copyOf(closeActions);
-            closeActions.clear();
-        } finally {
-            lock.unlock();
-        }
-        actions.forEach(Runnable::run);
-    }
-
-    /** The channel's buffer has room again, or is full. Called on the event loop. */
-    void writabilityChanged() {
-        lock.lock();
-        try {
-            writable.signalAll();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** The writer has sent its last message. */
-    void done() {
-        channel.eventLoop().execute(whenDone);
+        closed.complete(null);
+        outbox.wake();
+        body.cancel();
     }
 }

@@ -1,18 +1,27 @@
 package io.jarnetes.apiserver.server.http;
 
+import io.jarnetes.apiserver.server.http.memory.Outbox;
+import io.jarnetes.net.server.ResponseClosedException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshakerFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Watches over WebSocket (RFC 6455), as upstream serves them: every event is one message, text for
@@ -30,30 +39,71 @@ final class WebSockets {
                 && request.headers().containsValue(HttpHeaderNames.UPGRADE, "websocket", true);
     }
 
-    /** Switches the connection to WebSocket, and returns the writer of its messages. */
-    static ServerExchange.AnswerWriter accept(ServerExchange exchange, String contentType) {
+    /**
+     * Switches the connection to WebSocket, and returns the writer of its messages.
+     *
+     * @throws ResponseClosedException if the handshake was refused
+     */
+    static ServerExchange.AnswerWriter accept(
+            ServerExchange exchange, Outbox outbox, String contentType) {
         Channel channel = exchange.channel();
         HttpRequest head = exchange.head();
+        String problem = problem(head);
+        if (problem != null) {
+            channel.writeAndFlush(
+                    new Malformed(HttpResponseStatus.BAD_REQUEST, problem).response());
+            throw new ResponseClosedException(problem);
+        }
         WebSocketServerHandshaker handshaker =
                 new WebSocketServerHandshakerFactory(head.uri(), "*", true, MAX_FRAME_BYTES)
                         .newHandshaker(head);
-        if (handshaker == null) {
-            WebSocketServerHandshakerFactory.sendUnsupportedVersionResponse(channel);
-        } else {
-            DefaultFullHttpRequest whole =
-                    new DefaultFullHttpRequest(
-                            head.protocolVersion(),
-                            head.method(),
-                            head.uri(),
-                            Unpooled.EMPTY_BUFFER,
-                            head.headers(),
-                            head.headers());
-            handshaker.handshake(channel, whole).awaitUninterruptibly();
-        }
-        return new Messages(exchange, contentType.startsWith("application/json"));
+        DefaultFullHttpRequest whole =
+                new DefaultFullHttpRequest(
+                        head.protocolVersion(),
+                        head.method(),
+                        head.uri(),
+                        Unpooled.EMPTY_BUFFER,
+                        head.headers(),
+                        head.headers());
+        ChannelPromise switched = channel.newPromise();
+        // On the loop, which may be decoding what the client has sent meanwhile.
+        channel.eventLoop()
+                .execute(() -> {
+                    exchange.connection().client().charge(MAX_FRAME_BYTES);
+                    handshaker.handshake(channel, whole, null, switched);
+                });
+        ResponseClosedException.unlessSent(switched);
+        return new Messages(channel, outbox, contentType.startsWith("application/json"));
     }
 
-    private record Messages(ServerExchange exchange, boolean text)
+    /** In the words of Go's x/net/websocket. */
+    private static @Nullable String problem(HttpRequest head) {
+        if (!head.method().equals(HttpMethod.GET)) {
+            return "bad method";
+        }
+        if (!head.headers().contains(HttpHeaderNames.UPGRADE, "websocket", true)) {
+            return "not websocket protocol";
+        }
+        if (head.headers().get(HttpHeaderNames.SEC_WEBSOCKET_KEY, "").isEmpty()) {
+            return "mismatch challenge/response";
+        }
+        return head.headers().get(HttpHeaderNames.SEC_WEBSOCKET_VERSION, "").equals("13")
+                ? null
+                : "missing or bad WebSocket Version";
+    }
+
+    /** Answers a client's frame, on the event loop. Data from the client of a watch is ignored. */
+    static void receive(Channel channel, WebSocketFrame frame) {
+        if (frame instanceof CloseWebSocketFrame close) {
+            channel.writeAndFlush(close.retainedDuplicate());
+            channel.close();
+        } else if (frame instanceof PingWebSocketFrame && channel.isWritable()) {
+            // Pongs for a client that doesn't read would pile up.
+            channel.writeAndFlush(new PongWebSocketFrame(Unpooled.copiedBuffer(frame.content())));
+        }
+    }
+
+    private record Messages(Channel channel, Outbox outbox, boolean text)
             implements ServerExchange.AnswerWriter {
 
         @Override
@@ -61,20 +111,21 @@ final class WebSockets {
             ByteBuf content = Unpooled.wrappedBuffer(bytes);
             WebSocketFrame frame =
                     text ? new TextWebSocketFrame(content) : new BinaryWebSocketFrame(content);
-            exchange.channel().write(frame, exchange.channel().voidPromise());
+            channel.write(frame, outbox.promise(bytes.length));
+            // A message isn't split, and TLS copies it for each client. So it must not count as
+            // shared.
+            outbox.awaitRoom(outbox.full() ? bytes.clone() : bytes);
         }
 
         @Override
         public void flush() {
-            exchange.channel().flush();
+            channel.flush();
         }
 
         @Override
         public void end() {
-            exchange.channel()
-                    .writeAndFlush(new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE))
-                    .addListener(io.netty.channel.ChannelFutureListener.CLOSE);
-            exchange.done();
+            channel.writeAndFlush(new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE))
+                    .addListener(ChannelFutureListener.CLOSE);
         }
     }
 }

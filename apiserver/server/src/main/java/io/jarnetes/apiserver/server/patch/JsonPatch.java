@@ -1,6 +1,8 @@
 package io.jarnetes.apiserver.server.patch;
 
 import io.jarnetes.apiserver.server.patch.PatchException.Kind;
+import io.jarnetes.base.yaml.Nesting;
+import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.text.GoStrconv;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,11 +22,19 @@ public final class JsonPatch {
     /** The highest number of operations in one patch (k8s.io/apiserver maxJSONPatchOperations). */
     public static final int MAX_OPERATIONS = 10_000;
 
+    /** Upstream's limit for all copies of one patch, each of which can double the document. */
+    private static final int MAX_COPIED_BYTES = 3 * 1024 * 1024;
+
+    /** Those bytes could be a million empty lists, which upstream keeps as text. */
+    private static final int MAX_COPIED_VALUES = 100_000;
+
     private static final String MISSING = ": missing value";
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private JsonNode document;
+    private long copiedBytes;
+    private int copiedValues;
 
     /**
      * The objects on the paths of the patch. Upstream parses them into maps, and so writes their
@@ -160,7 +170,7 @@ public final class JsonPatch {
             }
             remove(op, from.last(), source, from.last());
         }
-        JsonNode value = found == null ? NODES.nullNode() : found.deepCopy();
+        JsonNode value = found == null ? NODES.nullNode() : op.equals("move") ? found : copy(found);
         Place path = place(operation, op, "path");
         if (path.isRoot()) {
             document = value;
@@ -175,6 +185,24 @@ public final class JsonPatch {
                             + MISSING);
         }
         add(op, path.last(), parent, path.last(), value);
+    }
+
+    private JsonNode copy(JsonNode value) throws PatchException {
+        count(value, 0);
+        copiedBytes += GoJson.compact(value).length;
+        if (copiedBytes > MAX_COPIED_BYTES) {
+            throw fail("the patch copies more than " + MAX_COPIED_BYTES + " bytes");
+        }
+        return value.deepCopy();
+    }
+
+    private void count(JsonNode value, int depth) throws PatchException {
+        if (++copiedValues > MAX_COPIED_VALUES || depth > Nesting.MAX_DEPTH) {
+            throw fail("the patch copies too many values, or one that is too deep");
+        }
+        for (JsonNode child : value) {
+            count(child, depth + 1);
+        }
     }
 
     private static PatchException fail(String message) {

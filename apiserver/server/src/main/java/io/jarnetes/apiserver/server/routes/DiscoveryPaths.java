@@ -108,7 +108,9 @@ final class DiscoveryPaths {
         String name = version.endsWith("/") ? version.substring(0, version.length() - 1) : version;
         Optional<ObjectNode> resources = discovery().resourceList(new GroupVersion(group, name));
         if (resources.isPresent()) {
-            Answers.onlyGet(request);
+            if (builtIn.has(new GroupVersion(group, name))) {
+                Answers.onlyGet(request);
+            }
             plain(request, response, resources.get());
         } else if (table().group(group).isPresent()) {
             throw ApiException.noSuchResource();

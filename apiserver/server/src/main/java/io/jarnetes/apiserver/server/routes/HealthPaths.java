@@ -75,6 +75,5 @@ public final class HealthPaths {
         HealthHandler handler = new HealthHandler(name, checks, log);
         mux.handle("/" + name, handler);
         handler.checkPaths().forEach(path -> mux.handle(path, handler));
-        mux.handlePrefix("/" + name + "/", handler);
     }
 }

@@ -32,10 +32,14 @@ final class IssuerPaths {
     }
 
     void install(PathMux mux) {
-        mux.handle(
-                "/.well-known/openid-configuration",
-                (q, r) -> write(q, r, "application/json", configuration));
-        mux.handle("/openid/v1/jwks", (q, r) -> write(q, r, "application/jwk-set+json", keys));
+        for (String end : List.of("", "/")) {
+            mux.handle(
+                    "/.well-known/openid-configuration" + end,
+                    (q, r) -> write(q, r, "application/json", configuration));
+            mux.handle(
+                    "/openid/v1/jwks" + end,
+                    (q, r) -> write(q, r, "application/jwk-set+json", keys));
+        }
     }
 
     private static void write(

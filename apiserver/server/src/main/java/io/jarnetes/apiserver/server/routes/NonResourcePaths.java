@@ -56,7 +56,7 @@ public final class NonResourcePaths {
         boolean taken =
                 accept.isBlank()
                         || Stream.of(accept.split(","))
-                                .map(each -> each.split(";")[0].strip())
+                                .map(each -> each.split(";", -1)[0].strip())
                                 .anyMatch(VERSION_TYPES::contains);
         if (!taken) {
             throw ApiException.notAcceptable(List.of("application/json"));
@@ -91,6 +91,8 @@ public final class NonResourcePaths {
         paths.remove("/version/");
         paths.remove("/index.html");
         paths.remove("/api/");
+        paths.remove("/.well-known/openid-configuration/");
+        paths.remove("/openid/v1/jwks/");
         ArrayNode array = Trees.array();
         paths.forEach(array::add);
         JsonNode tree = Trees.object().set("paths", array);

@@ -79,7 +79,7 @@ final class OpenApiPaths {
     private static boolean takesJson(String accept) {
         return accept.isBlank()
                 || Stream.of(accept.split(","))
-                        .map(each -> each.split(";")[0].strip())
+                        .map(each -> each.split(";", -1)[0].strip())
                         .anyMatch(JSON_TYPES::contains);
     }
 

@@ -59,6 +59,10 @@ final class TestApi implements AutoCloseable {
     }
 
     TestApi(EtcdKv kv, Clock clock) {
+        this(kv, clock, AdmissionChain.empty());
+    }
+
+    TestApi(EtcdKv kv, Clock clock, AdmissionChain admission) {
         Schema schema = Schema.builtIn();
         TreeCodec codec = TreeCodec.of(schema);
         ResourceTable table = ResourceTable.builtIn();
@@ -96,7 +100,7 @@ final class TestApi implements AutoCloseable {
                         new PrinterTables(new Tables(schema), clock),
                         new SchemaPatcher(schema),
                         new ServerSideApply(schema),
-                        AdmissionChain.empty(),
+                        admission,
                         new AlwaysAllow(),
                         new WatchHandler(new Random(42), WatchHandler.MIN_TIMEOUT),
                         clock);
@@ -110,7 +114,15 @@ final class TestApi implements AutoCloseable {
 
     /** Runs a request, whose path may have a query. An error becomes its Status. */
     Result call(String method, String pathAndQuery, String body, String... headers) {
-        RecordedResponse response = new RecordedResponse();
+        return call(new RecordedResponse(), method, pathAndQuery, body, headers);
+    }
+
+    Result call(
+            RecordedResponse response,
+            String method,
+            String pathAndQuery,
+            String body,
+            String... headers) {
         try {
             handler.handle(request(method, pathAndQuery, body, headers), response);
         } catch (ApiException e) {

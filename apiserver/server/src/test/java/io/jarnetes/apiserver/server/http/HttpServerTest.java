@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.server.TestIdentity;
+import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.http.answers.Answers;
 import io.jarnetes.base.Eventually;
 import io.jarnetes.base.tls.Tls;
@@ -108,7 +109,7 @@ class HttpServerTest {
         }
         application =
                 exchange -> {
-                    String text = exchange.method() + exchange.uri() + exchange.body().length;
+                    String text = exchange.method() + exchange.uri() + exchange.readBody().length;
                     exchange.preset("Audit-Id", "a1");
                     Answers.text(exchange, 201, text);
                 };
@@ -130,10 +131,17 @@ class HttpServerTest {
     @EnumSource(
             value = HttpClient.Version.class,
             names = {"HTTP_1_1", "HTTP_2"})
-    void aTooLargeBodyIsMarked(HttpClient.Version version) throws Exception {
-        application = exchange -> Answers.text(exchange, exchange.bodyTooLarge() ? 413 : 200, "");
+    void aTooLargeBodyIsRefused(HttpClient.Version version) throws Exception {
+        application =
+                exchange -> {
+                    try {
+                        Answers.text(exchange, 200, "" + exchange.readBody().length);
+                    } catch (ApiException e) {
+                        Answers.text(exchange, e.code(), "");
+                    }
+                };
         try (HttpClient client = client(version)) {
-            byte[] body = new byte[ExchangeHandler.MAX_BODY_BYTES + 1];
+            byte[] body = new byte[RequestBody.MAX_BYTES + 1];
             HttpRequest request =
                     HttpRequest.newBuilder(uri("/"))
                             .POST(HttpRequest.BodyPublishers.ofByteArray(body))

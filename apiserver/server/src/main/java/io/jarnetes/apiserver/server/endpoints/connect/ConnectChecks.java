@@ -12,7 +12,6 @@ import io.jarnetes.apiserver.server.tree.Meta;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -21,9 +20,6 @@ import tools.jackson.databind.node.ObjectNode;
  * would be called.
  */
 public final class ConnectChecks {
-
-    public static final Set<String> SUBRESOURCES =
-            Set.of("log", "exec", "attach", "portforward", "proxy");
 
     private final Registry registry;
     private final PodLogs logs;
@@ -43,11 +39,8 @@ public final class ConnectChecks {
      */
     public boolean answered(ApiRequest request, ApiResponse response) throws InterruptedException {
         RequestInfo info = request.info();
-        if (!info.apiGroup().isEmpty() || !SUBRESOURCES.contains(info.subresource())) {
-            return false;
-        }
         if (info.subresource().equals("log")) {
-            return request.method().equals("GET") && log(request, response);
+            return log(request, response);
         }
         if (info.subresource().equals("proxy")) {
             checkProxy(info);

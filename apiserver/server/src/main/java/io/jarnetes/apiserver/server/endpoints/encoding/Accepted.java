@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,10 +46,11 @@ public record Accepted(MediaType mediaType, Form form, boolean pretty) {
     /**
      * @param hasProtobuf whether the kind has a protobuf form; clauses that ask for protobuf are
      *     skipped otherwise
+     * @param hasTable likewise for Tables
      * @throws ApiException 406, with the route's message if none of its media types is accepted,
      *     otherwise with that of the negotiation
      */
-    public static Accepted of(ApiRequest request, boolean hasProtobuf) {
+    public static Accepted of(ApiRequest request, boolean hasProtobuf, boolean hasTable) {
         String verb = request.info().verb();
         String header = String.join(",", request.headers().all("Accept"));
         String agent = request.headers().first("User-Agent");
@@ -65,7 +67,7 @@ public record Accepted(MediaType mediaType, Form form, boolean pretty) {
             if (verb.equals("watch") && type == MediaType.YAML) {
                 throw ApiException.onlyAccepted(STREAMS);
             }
-            if (type != null && form != null && possible) {
+            if (type != null && form != null && possible && (hasTable || form != Form.TABLE)) {
                 boolean wanted = pretty || clause.parameters.getOrDefault("pretty", "").equals("1");
                 return new Accepted(type, form, wanted && type == MediaType.JSON);
             }
@@ -87,8 +89,13 @@ public record Accepted(MediaType mediaType, Form form, boolean pretty) {
 
     private static @Nullable Form form(Clause clause, String verb) {
         String as = clause.parameters.getOrDefault("as", "");
+        if (!Set.of("", "watch").contains(clause.parameters.getOrDefault("stream", ""))) {
+            return null;
+        }
         if (as.isEmpty()) {
-            return Form.OBJECT;
+            boolean converts =
+                    clause.parameters.containsKey("g") || clause.parameters.containsKey("v");
+            return converts ? null : Form.OBJECT;
         }
         boolean meta =
                 clause.parameters.getOrDefault("g", "").equals("meta.k8s.io")
@@ -108,7 +115,7 @@ public record Accepted(MediaType mediaType, Form form, boolean pretty) {
     private static List<Clause> clauses(String header) {
         List<Clause> clauses = new ArrayList<>();
         for (String text : header.split(",")) {
-            String[] parts = text.strip().split(";");
+            String[] parts = text.strip().split(";", -1);
             Map<String, String> parameters = new HashMap<>();
             double weight = 1;
             for (int i = 1; i < parts.length; i++) {

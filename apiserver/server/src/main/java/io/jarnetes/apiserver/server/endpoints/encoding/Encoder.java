@@ -99,7 +99,7 @@ public final class Encoder {
     }
 
     /** Encodes an object that a store returned; a Status stays one, whatever was asked for. */
-    public byte[] object(ObjectNode hub) {
+    public Body object(ObjectNode hub) {
         ObjectNode object = versions.toAsked(hub);
         if (object.path("kind").asString("").equals("Status")) {
             return look(tree(object));
@@ -112,18 +112,25 @@ public final class Encoder {
         };
     }
 
-    public byte[] object(StoredObject stored) {
+    public Body object(StoredObject stored) {
         return accepted.form() == Form.OBJECT
                 ? look(versions.encode(stored, accepted.mediaType()))
                 : object(stored.tree());
     }
 
-    public Pieces list(Listing listing) {
+    /** About how much memory {@link #list} takes until its result is sent. */
+    public long memoryFor(Listing listing) {
+        boolean printed = accepted.form() == Form.TABLE && keptRows() != null;
+        return ListMemory.estimate(
+                listing.items(), printed ? Form.OBJECT : accepted.form(), accepted.mediaType());
+    }
+
+    public Body list(Listing listing) {
         return switch (accepted.form()) {
             case OBJECT ->
                     switch (accepted.mediaType()) {
                         case JSON -> look(jsonList(listing));
-                        case YAML -> Pieces.of(tree(listTree(listing)));
+                        case YAML -> yamlList(listing);
                         case PROTOBUF -> protobufList(listing);
                     };
             case TABLE -> look(tableList(listing));
@@ -209,24 +216,19 @@ public final class Encoder {
      * Indents JSON if the client wants that; otherwise it ends with a line feed, as Go's encoder
      * writes it.
      */
-    private byte[] look(byte[] body) {
-        if (accepted.mediaType() != MediaType.JSON) {
-            return body;
-        }
-        if (accepted.pretty()) {
-            return GoJson.indent(body, "  ");
-        }
-        if (body.length > 0 && body[body.length - 1] == '\n') {
-            return body;
+    private Body look(byte[] body) {
+        boolean ends = body.length > 0 && body[body.length - 1] == '\n';
+        if (ends || accepted.pretty() || accepted.mediaType() != MediaType.JSON) {
+            return look(Pieces.of(body));
         }
         byte[] line = Arrays.copyOf(body, body.length + 1);
         line[body.length] = '\n';
-        return line;
+        return Pieces.of(line);
     }
 
     /** Indents a list if the client asked for that; a list already ends with a line feed. */
-    private Pieces look(Pieces body) {
-        return accepted.pretty() ? Pieces.of(look(body.whole())) : body;
+    private Body look(Pieces body) {
+        return accepted.pretty() ? body.indented() : body;
     }
 
     private Pieces jsonList(Listing listing) {
@@ -287,16 +289,10 @@ public final class Encoder {
         return out;
     }
 
-    private ObjectNode listTree(Listing listing) {
+    private Body yamlList(Listing listing) {
         ObjectNode list =
                 head(definition.kind() + "List", definition.groupVersion().toString(), listing);
-        ArrayNode items = list.putArray("items");
-        for (StoredObject each : listing.items()) {
-            ObjectNode item = versions.tree(each);
-            item.remove(List.of("kind", "apiVersion"));
-            items.add(item);
-        }
-        return list;
+        return new YamlList(codec, versions, list, listing.items());
     }
 
     private ObjectNode partialList(Listing listing) {
@@ -306,11 +302,14 @@ public final class Encoder {
         return list;
     }
 
+    private TablePrinter.@Nullable Rows keptRows() {
+        return versions.same() && accepted.mediaType() == MediaType.JSON
+                ? tables.rows(definition)
+                : null;
+    }
+
     private Pieces tableList(Listing listing) {
-        TablePrinter.Rows rows =
-                versions.same() && accepted.mediaType() == MediaType.JSON
-                        ? tables.rows(definition)
-                        : null;
+        TablePrinter.Rows rows = keptRows();
         List<ObjectNode> objects =
                 rows == null ? listing.items().stream().map(versions::tree).toList() : List.of();
         ObjectNode table = tables.table(definition, objects, include);

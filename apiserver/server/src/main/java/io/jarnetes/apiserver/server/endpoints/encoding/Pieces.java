@@ -7,7 +7,7 @@ import java.util.function.Consumer;
  * A body that consists of byte arrays which are in memory anyway, such as the objects of a list. It
  * is sent in parts, so even a very long one is never copied as a whole.
  */
-public final class Pieces {
+public final class Pieces implements Body {
 
     private static final int PART_BYTES = 64 * 1024;
 
@@ -47,6 +47,7 @@ public final class Pieces {
         }
     }
 
+    @Override
     public long size() {
         return size;
     }
@@ -67,8 +68,11 @@ public final class Pieces {
     }
 
     /** Passes the body on in parts of a size that suits sockets. */
+    @Override
     public void writeTo(Consumer<byte[]> out) {
-        if (size <= PART_BYTES) {
+        // A single array stays whole, so that the server can tell what a slow client keeps in
+        // memory.
+        if (size <= PART_BYTES || count == 1) {
             out.accept(whole());
             return;
         }

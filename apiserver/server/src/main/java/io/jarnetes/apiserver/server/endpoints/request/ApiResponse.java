@@ -13,4 +13,14 @@ public interface ApiResponse extends ResponseWriter {
 
     /** Adds an annotation to the request's audit events; may be called from any thread. */
     default void annotate(String key, String value) {}
+
+    /** Notes that the request has a route, so that it is counted in the metrics. */
+    default void markRouted() {}
+
+    /**
+     * Waits until the response may take this much memory, which it keeps until the request ends.
+     *
+     * @throws io.jarnetes.apiserver.server.errors.ApiException 429
+     */
+    default void reserve(long bytes) {}
 }

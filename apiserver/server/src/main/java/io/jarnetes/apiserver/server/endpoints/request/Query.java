@@ -5,6 +5,7 @@ import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.DeleteOptionsReader;
 import io.jarnetes.apiserver.server.registry.FieldValidation;
 import io.jarnetes.apiserver.server.registry.ListOptions;
+import io.jarnetes.text.GoQuote;
 import io.jarnetes.text.GoStrconv;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -104,11 +105,15 @@ public final class Query {
         }
         int at = 0;
         for (int each : manager.codePoints().toArray()) {
-            if (Character.isISOControl(each) || !Character.isDefined(each)) {
+            if (!GoQuote.isPrintable(each)) {
                 String why = "invalid character U+%04X (at position %d)".formatted(each, at);
                 errors.add(FieldError.invalid("fieldManager", manager, why));
             }
-            at += Character.charCount(each);
+            at += utf8Bytes(each);
+            if (at > MAX_MANAGER_BYTES) {
+                // Each error repeats the whole text, which is refused anyway.
+                break;
+            }
         }
         DeleteOptionsReader.checkDryRun(values.getOrDefault("dryRun", List.of()), errors);
         if (!VALIDATIONS.containsKey(text("fieldValidation"))) {
@@ -139,7 +144,31 @@ public final class Query {
         String agent = userAgent == null ? "" : userAgent;
         int slash = agent.indexOf('/');
         String name = slash < 0 ? agent : agent.substring(0, slash);
-        return name.isEmpty() ? "unknown" : name;
+        String usable = asManager(name);
+        return usable.isEmpty() ? "unknown" : usable;
+    }
+
+    /** Leaves out what the name of a manager may not have. A header has a char for each byte. */
+    private static String asManager(String header) {
+        String text =
+                new String(header.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+        StringBuilder name = new StringBuilder();
+        int bytes = 0;
+        for (int at = 0; at < text.length(); at = text.offsetByCodePoints(at, 1)) {
+            int rune = text.codePointAt(at);
+            if (GoQuote.isPrintable(rune)) {
+                bytes += utf8Bytes(rune);
+                if (bytes > MAX_MANAGER_BYTES) {
+                    break;
+                }
+                name.appendCodePoint(rune);
+            }
+        }
+        return name.toString();
+    }
+
+    private static int utf8Bytes(int rune) {
+        return rune < 0x80 ? 1 : Character.toString(rune).getBytes(StandardCharsets.UTF_8).length;
     }
 
     /** A write's options as the client gave them, without a kind. */

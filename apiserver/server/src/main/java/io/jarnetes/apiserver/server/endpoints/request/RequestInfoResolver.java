@@ -1,5 +1,11 @@
 package io.jarnetes.apiserver.server.endpoints.request;
 
+import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.registry.ListOptions;
+import io.jarnetes.apiserver.server.registry.selectors.FieldSelector;
+import io.jarnetes.apiserver.server.registry.selectors.LabelSelectorParser;
+import io.jarnetes.apiserver.server.registry.selectors.SelectorException;
+import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,7 +21,7 @@ import java.util.Set;
 public final class RequestInfoResolver {
 
     private static final Set<String> NAMESPACE_SUBRESOURCES = Set.of("status", "finalize");
-    private static final String METADATA_NAME = "metadata.name=";
+    private static final Set<String> PATH_VERBS = Set.of("watch", "proxy");
 
     private RequestInfoResolver() {}
 
@@ -32,52 +38,64 @@ public final class RequestInfoResolver {
         if (words.size() < 3 || !(core || grouped) || (grouped && words.size() < 4)) {
             return other(method, path);
         }
-        String group = grouped ? words.get(1) : "";
-        int at = grouped ? 2 : 1;
-        String version = words.get(at++);
-        String verb = verb(method);
-        if (words.get(at).equals("watch") || words.get(at).equals("proxy")) {
-            if (words.size() == at + 1) {
-                throw new IllegalArgumentException("unable to determine kind and namespace");
-            }
-            verb = words.get(at++);
+        int at = grouped ? 3 : 2;
+        String pathVerb = PATH_VERBS.contains(words.get(at)) ? words.get(at++) : "";
+        if (words.size() == at) {
+            throw new IllegalArgumentException("unable to determine kind and namespace");
         }
-        List<String> parts = words.subList(at, words.size());
-        String namespace = "";
-        if (parts.getFirst().equals("namespaces") && parts.size() > 1) {
-            namespace = parts.get(1);
-            if (parts.size() > 2 && !NAMESPACE_SUBRESOURCES.contains(parts.get(2))) {
-                parts = parts.subList(2, parts.size());
-            }
-        }
-        String name = parts.size() > 1 ? parts.get(1) : "";
-        String subresource = parts.size() > 2 && !verb.equals("proxy") ? parts.get(2) : "";
-        if (name.isEmpty() && verb.equals("get")) {
-            verb = isWatch(query) ? "watch" : "list";
-            name = nameInFieldSelector(query);
-        }
-        if (name.isEmpty() && verb.equals("delete")) {
+        Start start =
+                new Start(
+                        words.getFirst(),
+                        grouped ? words.get(1) : "",
+                        words.get(grouped ? 2 : 1),
+                        pathVerb);
+        return resource(method, path, start, words.subList(at, words.size()), new Query(query));
+    }
+
+    /** The words of a path that come before its namespace and resource. */
+    private record Start(String prefix, String group, String version, String verb) {}
+
+    private static RequestInfo resource(
+            String method, String path, Start start, List<String> rest, Query query) {
+        boolean namespaces = rest.getFirst().equals("namespaces");
+        boolean inNamespace =
+                namespaces && rest.size() > 2 && !NAMESPACE_SUBRESOURCES.contains(rest.get(2));
+        List<String> parts = inNamespace ? rest.subList(2, rest.size()) : rest;
+        String verb = start.verb().isEmpty() ? verb(method) : start.verb();
+        String name = word(parts, 1);
+        boolean selects = name.isEmpty() && (verb.equals("get") || verb.equals("delete"));
+        if (selects && verb.equals("get")) {
+            verb = query.flag("watch") ? "watch" : "list";
+            name = selectedName(query);
+        } else if (selects) {
             verb = "deletecollection";
         }
-        String prefix = core ? "api" : "apis";
-        String resource = parts.getFirst();
         return new RequestInfo(
                 true,
                 path,
                 verb,
-                prefix,
-                group,
-                version,
-                namespace,
-                resource,
-                subresource,
+                start.prefix(),
+                start.group(),
+                start.version(),
+                namespaces ? word(rest, 1) : "",
+                parts.getFirst(),
+                verb.equals("proxy") ? "" : word(parts, 2),
                 name,
-                parts);
+                parts,
+                start.verb(),
+                inNamespace,
+                selects ? query.text("fieldSelector") : "",
+                selects ? query.text("labelSelector") : "");
+    }
+
+    private static String word(List<String> words, int index) {
+        return index < words.size() ? words.get(index) : "";
     }
 
     private static RequestInfo other(String method, String path) {
         String verb = method.toLowerCase(Locale.ROOT);
-        return new RequestInfo(false, path, verb, "", "", "", "", "", "", "", List.of());
+        return new RequestInfo(
+                false, path, verb, "", "", "", "", "", "", "", List.of(), "", false, "", "");
     }
 
     private static String verb(String method) {
@@ -91,31 +109,22 @@ public final class RequestInfoResolver {
         };
     }
 
-    private static boolean isWatch(Map<String, List<String>> query) {
-        List<String> values = query.getOrDefault("watch", List.of());
-        if (values.isEmpty()) {
-            return false;
-        }
-        String value = values.getFirst().toLowerCase(Locale.ROOT);
-        return !value.equals("false") && !value.equals("0");
-    }
-
     /**
      * The name in a field selector, so that the request can be authorized by {@code resourceNames}.
+     * It is found by the parser that later selects the objects. Options with errors have no name.
      */
-    private static String nameInFieldSelector(Map<String, List<String>> query) {
-        List<String> selectors = query.getOrDefault("fieldSelector", List.of());
-        if (selectors.isEmpty()) {
+    private static String selectedName(Query query) {
+        if (!query.text("fieldSelector").contains("metadata.name")) {
             return "";
         }
-        for (String term : selectors.getFirst().split(",")) {
-            String text = term.strip();
-            if (text.startsWith(METADATA_NAME)) {
-                String name = text.substring(METADATA_NAME.length()).replaceFirst("^=", "");
-                return name.contains("/") || name.contains("%") ? "" : name;
-            }
+        try {
+            ListOptions options = query.listOptions();
+            LabelSelectorParser.parse(options.labelSelector());
+            String name = FieldSelector.parse(options.fieldSelector()).exactly("metadata.name");
+            return name != null && NameRules.pathSegment(name, false).isEmpty() ? name : "";
+        } catch (SelectorException | ApiException e) {
+            return "";
         }
-        return "";
     }
 
     private static List<String> split(String path) {

@@ -49,7 +49,7 @@ public final class Documents {
     public void write(ApiRequest request, ApiResponse response, Source source) {
         String accept = String.join(",", request.headers().all("Accept"));
         for (String clause : (accept.isBlank() ? "*/*" : accept).split(",")) {
-            List<String> parts = List.of(clause.replace(" ", "").split(";"));
+            List<String> parts = List.of(clause.replace(" ", "").split(";", -1));
             MediaType type =
                     JSON_TYPES.contains(parts.getFirst())
                             ? MediaType.JSON

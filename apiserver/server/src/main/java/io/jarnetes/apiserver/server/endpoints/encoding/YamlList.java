@@ -1,0 +1,41 @@
+package io.jarnetes.apiserver.server.endpoints.encoding;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.jarnetes.apiserver.schema.codec.MediaType;
+import io.jarnetes.apiserver.schema.codec.TreeCodec;
+import io.jarnetes.apiserver.server.storage.StoredObject;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A list in YAML, of which only one item is in memory at a time. Each is encoded as the only item
+ * of the list, so that it is indented and folded as it would be among the others.
+ *
+ * @param list without items
+ */
+record YamlList(TreeCodec codec, Versions versions, ObjectNode list, List<StoredObject> items)
+        implements Body {
+
+    private static final String BEFORE = "\nitems:\n";
+    private static final String AFTER = "\nkind: ";
+
+    @Override
+    public void writeTo(Consumer<byte[]> out) {
+        if (items.isEmpty()) {
+            list.putArray("items");
+            out.accept(codec.encode(list, MediaType.YAML));
+        }
+        for (int i = 0; i < items.size(); i++) {
+            list.putArray("items")
+                    .add(versions.tree(items.get(i)).remove(List.of("kind", "apiVersion")));
+            byte[] yaml = codec.encode(list, MediaType.YAML);
+            String text = new String(yaml, ISO_8859_1);
+            int from = i == 0 ? 0 : text.indexOf(BEFORE) + BEFORE.length();
+            int end = i == items.size() - 1 ? yaml.length : text.lastIndexOf(AFTER) + 1;
+            out.accept(Arrays.copyOfRange(yaml, from, end));
+        }
+    }
+}

@@ -1,0 +1,234 @@
+package io.jarnetes.apiserver.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.jarnetes.base.Eventually;
+import io.jarnetes.base.JavaCommand;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Clients that send too much, or don't read, against a server with a heap of 256 MiB. Each test
+ * leaves its connections open while another client has to be served.
+ */
+@Timeout(300)
+class SmallHeapTest {
+
+    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String TOKEN = "Authorization: Bearer admin~";
+    private static final Map<String, String> ADMIN = Map.of("Authorization", "Bearer admin");
+    private static final String MEGABYTE = "x".repeat(1_000_000);
+    private static final int OBJECTS = 20;
+
+    @TempDir static Path dir;
+    private static Process server;
+    private static URI url;
+
+    @AutoClose private RawClients clients;
+
+    /** Prints its URL, and serves until its input ends. */
+    static final class Server {
+        private Server() {}
+
+        public static void main(String[] args) throws Exception {
+            try (ServedApi api = new ServedApi(Path.of(args[0]), "--permit-plain-loopback")) {
+                System.out.println(api.url());
+                System.in.transferTo(OutputStream.nullOutputStream());
+            }
+        }
+    }
+
+    @BeforeAll
+    static void start() throws Exception {
+        List<String> command =
+                JavaCommand.fromClassPath(
+                        List.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError"), Server.class.getName());
+        command.add(dir.toString());
+        server = new ProcessBuilder(command).redirectError(dir.resolve("log").toFile()).start();
+        url = URI.create(server.inputReader().readLine());
+        try (ServedClient client = new ServedClient(url)) {
+            Eventually.until(
+                    "readiness", () -> client.call("GET", "/readyz", ADMIN, "").status() == 200);
+            for (int i = 0; i < OBJECTS; i++) {
+                assertThat(client.call("POST", MAPS, ADMIN, map("m" + i, MEGABYTE)).status())
+                        .isEqualTo(201);
+            }
+        }
+    }
+
+    private static String map(String name, String value) {
+        return "{\"metadata\":{\"name\":\"%s\"},\"data\":{\"a\":\"%s\"}}".formatted(name, value);
+    }
+
+    @BeforeEach
+    void connect() {
+        clients = new RawClients(url.getPort());
+    }
+
+    @AfterAll
+    static void stop() {
+        server.destroyForcibly().onExit().join();
+    }
+
+    @AfterEach
+    void othersAreServed() throws Exception {
+        try (ServedClient client = new ServedClient(url)) {
+            assertThat(client.call("POST", MAPS + "?dryRun=All", ADMIN, map("small", "")).status())
+                    .isEqualTo(201);
+            clients.close();
+            // This needs the memory that the connections held.
+            Eventually.until(
+                    "a large write",
+                    () ->
+                            !server.isAlive()
+                                    || client.call(
+                                                            "POST",
+                                                            MAPS + "?dryRun=All",
+                                                            ADMIN,
+                                                            map("large", MEGABYTE))
+                                                    .status()
+                                            == 201);
+        }
+        assertThat(server.isAlive()).isTrue();
+        assertThat(dir.resolve("log")).content().doesNotContain("MemoryError", "LEAK");
+    }
+
+    private static String head(String line, String headers) {
+        return line + " HTTP/1.1~Host: x~" + headers + "~";
+    }
+
+    @Test
+    void uploadsAreRefusedBeforeTheirEnd() throws Exception {
+        for (int i = 0; i < 100; i++) {
+            Socket socket =
+                    clients.send(
+                            head(
+                                    "POST " + MAPS,
+                                    "Authorization: Bearer wrong~Content-Length: 3000000~"));
+            assertThat(RawClients.status(socket)).isEqualTo(401);
+            RawClients.offer(socket, new byte[2_900_000]);
+        }
+    }
+
+    @Test
+    void authorizedUploadsThatNeverEnd() throws Exception {
+        for (int i = 0; i < 150; i++) {
+            Socket socket =
+                    clients.send(
+                            head(
+                                    "POST " + MAPS,
+                                    TOKEN + "Expect: 100-continue~Content-Length: 3000000~"));
+            assertThat(RawClients.status(socket)).isEqualTo(100);
+            RawClients.offer(socket, new byte[80_000]);
+        }
+    }
+
+    @Test
+    void manyLargeUploadsTakeTurns() throws Exception {
+        String body = map("INVALID", MEGABYTE);
+        try (ServedClient client = new ServedClient(url);
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            // The uploads share this request's connection.
+            client.call("GET", "/version", ADMIN, "");
+            Callable<Integer> upload = () -> client.call("POST", MAPS, ADMIN, body).status();
+            assertThat(threads.invokeAll(Collections.nCopies(16, upload)))
+                    .map(each -> each.get())
+                    .contains(422)
+                    .isSubsetOf(422, 429);
+        }
+    }
+
+    @Test
+    void bodiesOfManyTinyValues() throws Exception {
+        Map<String, String> bodies =
+                Map.of(
+                        "json", "{\"a\":[" + "{},".repeat(1_000_000) + "{}]}",
+                        "yaml", "a\": [" + "a,".repeat(1_500_000) + "]",
+                        "vnd.kubernetes.protobuf", "k8s\0" + "\n\2\n\0".repeat(700_000));
+        try (ServedClient client = new ServedClient(url)) {
+            for (Map.Entry<String, String> body : bodies.entrySet()) {
+                Map<String, String> headers =
+                        Map.of(
+                                "Authorization",
+                                "Bearer admin",
+                                "Content-Type",
+                                "application/" + body.getKey());
+                assertThat(client.call("POST", MAPS, headers, body.getValue()).status())
+                        .isEqualTo(413);
+            }
+            assertThat(
+                            client.call(
+                                            "POST",
+                                            MAPS + "?dryRun=All",
+                                            ADMIN,
+                                            map("text", "{},".repeat(300_000)))
+                                    .status())
+                    .isEqualTo(201);
+        }
+    }
+
+    @Test
+    void headsThatNeverEnd() throws Exception {
+        byte[] head = RawClients.bytes("GET / HTTP/1.1~a: " + MEGABYTE);
+        for (int i = 0; i < 280; i++) {
+            RawClients.offer(clients.send(""), head);
+        }
+        clients.awaitClosed(0);
+    }
+
+    @Test
+    void pipelinedRequestsBehindAWatch() throws Exception {
+        byte[] more = RawClients.bytes("GET / HTTP/1.1~~".repeat(4_000));
+        for (int i = 0; i < 200; i++) {
+            Socket socket = clients.send(head("GET /api/v1/pods?watch=1", TOKEN));
+            assertThat(RawClients.status(socket)).isEqualTo(200);
+            RawClients.offer(socket, more);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "?pretty=true", "?watch=1"})
+    void unreadLists(String query) throws Exception {
+        for (int i = 0; i < 20; i++) {
+            assertThat(RawClients.status(clients.send(head("GET " + MAPS + query, TOKEN))))
+                    .isEqualTo(200);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/m0", "?watch=1"})
+    void streamsWithoutAWindow(String target) throws Exception {
+        Socket socket = clients.http2();
+        for (int i = 0; i < 900; i++) {
+            RawClients.offer(socket, RawClients.request(2 * i + 1, MAPS + target, 0));
+        }
+        assertThat(RawClients.awaitResponses(socket, target.startsWith("?") ? 900 : 10)).isTrue();
+    }
+
+    @Test
+    void aHeaderThatHpackRepeats() throws Exception {
+        Socket socket = clients.http2();
+        for (int i = 0; i < 900; i++) {
+            RawClients.offer(socket, RawClients.request(2 * i + 1, "/api/v1/pods?watch=1", 16_000));
+        }
+        assertThat(RawClients.awaitResponses(socket, 900)).isFalse();
+    }
+}
