@@ -21,7 +21,7 @@ public record ApplyResult(
         return new ApplyResult(response, null, null);
     }
 
-    static ApplyResult refused(RuntimeException failure) {
+    public static ApplyResult refused(RuntimeException failure) {
         return new ApplyResult(null, failure, null);
     }
 }

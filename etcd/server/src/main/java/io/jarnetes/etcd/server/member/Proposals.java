@@ -1,6 +1,8 @@
 package io.jarnetes.etcd.server.member;
 
+import com.google.protobuf.MessageLite;
 import io.jarnetes.etcd.server.apply.ApplyResult;
+import io.jarnetes.etcd.server.apply.ServerError;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,14 +26,20 @@ final class Proposals {
     static final long MAX_WAITING_BYTES =
             Math.min(128L << 20, Runtime.getRuntime().maxMemory() / 6);
 
+    /** Once responses of this size wait for their event loops, further large ones are dropped. */
+    private static final long MAX_ANSWER_BYTES = Runtime.getRuntime().maxMemory() / 16;
+
+    private static final int LARGE_ANSWER_BYTES = 4 << 10;
+
     private record Waiter(
             CompletableFuture<ApplyResult> future, Executor where, long atNanos, int bytes) {}
 
-    private record Answer(CompletableFuture<ApplyResult> future, ApplyResult result) {}
+    private record Answer(CompletableFuture<ApplyResult> future, ApplyResult result, int bytes) {}
 
     private final Map<Long, Waiter> waiters = new ConcurrentHashMap<>();
     private final Map<Executor, List<Answer>> answers = new HashMap<>();
     private final AtomicLong waitingBytes = new AtomicLong();
+    private final AtomicLong answerBytes = new AtomicLong();
     private final long timeoutNanos;
     private volatile @Nullable RuntimeException closed;
 
@@ -80,8 +88,26 @@ final class Proposals {
         Waiter waiter = take(id);
         if (waiter != null) {
             answers.computeIfAbsent(waiter.where(), w -> new ArrayList<>())
-                    .add(new Answer(waiter.future(), result));
+                    .add(answer(waiter, result));
         }
+    }
+
+    private Answer answer(Waiter waiter, ApplyResult result) {
+        int bytes =
+                result.response() instanceof MessageLite message ? message.getSerializedSize() : 0;
+        if (bytes > LARGE_ANSWER_BYTES && answerBytes.get() > MAX_ANSWER_BYTES) {
+            return new Answer(
+                    waiter.future(),
+                    ApplyResult.refused(ServerError.RESPONSE_TOO_LARGE.exception()),
+                    0);
+        }
+        answerBytes.addAndGet(bytes);
+        return new Answer(waiter.future(), result, bytes);
+    }
+
+    private void deliver(Answer answer) {
+        answerBytes.addAndGet(-answer.bytes());
+        answer.future().complete(answer.result());
     }
 
     /** Delivers the results. Called on the apply thread. */
@@ -89,8 +115,7 @@ final class Proposals {
         if (answers.isEmpty()) {
             return;
         }
-        answers.forEach((where, batch) ->
-                where.execute(() -> batch.forEach(a -> a.future().complete(a.result()))));
+        answers.forEach((where, batch) -> where.execute(() -> batch.forEach(this::deliver)));
         answers.clear();
     }
 

@@ -12,8 +12,8 @@ import java.util.List;
  * @param storedKeys the number of keys in the store
  */
 record RangeCost(long storedKeys) {
-    /** The largest number of keys that is read on an event loop. */
-    private static final long FEW_KEYS = 100;
+    /** The largest number of keys that is read on an event loop; each may have a megabyte. */
+    private static final long FEW_KEYS = 4;
 
     /** A range counts the keys beyond its limit too, which is quick for at most this many. */
     private static final long COUNTED_KEYS = 20_000;

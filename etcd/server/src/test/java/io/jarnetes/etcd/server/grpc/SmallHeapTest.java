@@ -10,12 +10,14 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.jarnetes.base.Eventually;
 import io.jarnetes.base.JavaCommand;
+import io.jarnetes.etcd.proto.etcdserverpb.DeleteRangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.TxnRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.WatchResponse;
 import io.jarnetes.etcd.rpc.wire.Framing;
 import io.jarnetes.etcd.rpc.wire.HeaderTable;
 import io.jarnetes.etcd.rpc.wire.Http2;
@@ -235,6 +237,58 @@ class SmallHeapTest {
                 .hasMessageStartingWith("RESOURCE_EXHAUSTED: etcdserver: the request was executed");
         assertThat(kv().range(TextFormat.parse("key: 'written'", RangeRequest.class)).getCount())
                 .isOne();
+    }
+
+    @Test
+    void manyTransactionsWithALargeRange() throws Exception {
+        byte[] txn =
+                RawClient.framed(
+                        TextFormat.parse(
+                                "success { request_range { "
+                                        + ALL
+                                        + " } } success { request_put { key: 'x' } }",
+                                TxnRequest.class));
+        RawClient client = connect();
+        for (int stream = 1; stream < 32; stream += 2) {
+            client.begin(stream, "/etcdserverpb.KV/Txn");
+            client.data(stream, txn, true);
+        }
+        assertThat(client.await("END")).contains("memory");
+    }
+
+    @Test
+    void aRevisionThatIsTooLargeForOneMessageArrivesInFragments() throws Exception {
+        int keys = 46;
+        for (int i = 0; i < keys; i++) {
+            put("d" + i, 1_000_000);
+        }
+        String range = "key: 'd' range_end: 'e'";
+        var watch =
+                WatchGrpc.newBlockingV2Stub(channel).withDeadlineAfter(1, TimeUnit.MINUTES).watch();
+        for (boolean fragment : List.of(false, true)) {
+            watch.write(
+                    TextFormat.parse(
+                            "create_request { prev_kv: true fragment: "
+                                    + fragment
+                                    + " "
+                                    + range
+                                    + " }",
+                            WatchRequest.class));
+            assertThat(watch.read().getCreated()).isTrue();
+        }
+        kv().deleteRange(TextFormat.parse(range, DeleteRangeRequest.class));
+        String reason = "";
+        for (int events = 0; events < keys || reason.isEmpty(); ) {
+            WatchResponse response = watch.read();
+            events += response.getEventsCount();
+            if (response.getWatchId() == 0) {
+                reason = response.getCancelReason();
+                assertThat(reason).endsWith("watch with fragments");
+            } else {
+                assertThat(response.getFragment()).isEqualTo(events < keys);
+            }
+        }
+        watch.cancel("done", null);
     }
 
     @Test
