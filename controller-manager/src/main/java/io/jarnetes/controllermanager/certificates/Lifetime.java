@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** How long a CertificateSigningRequest is kept; a pure function. */
@@ -17,6 +18,7 @@ final class Lifetime {
 
     private static final Duration DECIDED = Duration.ofHours(1);
     private static final Duration PENDING = Duration.ofHours(24);
+    private static final Set<String> DECISIONS = Set.of("Approved", "Denied", "Failed");
 
     private Lifetime() {}
 
@@ -37,7 +39,7 @@ final class Lifetime {
         for (Condition condition : conditions) {
             Instant at = KubeObject.time(condition.lastUpdateTime()).orElse(null);
             boolean approved = condition.type().equals("Approved");
-            if (at != null) {
+            if (at != null && DECISIONS.contains(condition.type())) {
                 ends.add(at.plus(approved && certificate.isEmpty() ? PENDING : DECIDED));
             }
             Instant past = approved && !certificate.isEmpty() ? notAfter(certificate) : null;

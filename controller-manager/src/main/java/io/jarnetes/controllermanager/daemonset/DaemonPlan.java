@@ -74,7 +74,8 @@ final class DaemonPlan {
         this.now = now;
         this.backoff = backoff;
         for (Pod pod : owned) {
-            if (!(pod.deleting() && pod.finished())) {
+            // An adopted pod that is meant for no node is left alone until it has one.
+            if (!(pod.deleting() && pod.finished()) && !node(pod).isEmpty()) {
                 byNode.computeIfAbsent(node(pod), name -> new ArrayList<>()).add(pod);
             }
         }

@@ -16,6 +16,8 @@ import io.jarnetes.kubemodel.objects.networking.Endpoints;
 import io.jarnetes.kubemodel.objects.networking.Service;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -23,14 +25,20 @@ import tools.jackson.databind.node.ObjectNode;
 public final class EndpointsController {
 
     private static final String ACCOUNT = "endpoint-controller";
-    private static final String LEADER = "control-plane.alpha.kubernetes.io/leader";
+
     private static final String MANAGED_BY = "endpoints.kubernetes.io/managed-by";
+
+    /** The key for finding our Endpoints whose Service was deleted before the start. */
+    private static final String LEFTOVERS = "leftovers";
 
     private final ApiClient client;
     private final Informer services;
     private final Informer pods;
     private final Informer endpoints;
     private final Keyed keyed;
+
+    /** Endpoints to delete unless their Service exists. Others may be waiting for their Service. */
+    private final Set<String> abandoned = ConcurrentHashMap.newKeySet();
 
     private EndpointsController(ControllerContext context) {
         this.client = context.client(ACCOUNT);
@@ -43,6 +51,8 @@ public final class EndpointsController {
                         .needs(services, pods);
         Duration batch = context.settings().get(Tunable.ENDPOINTS_BATCH);
         ServiceWatch.follow(services, pods, key -> keyed.addPaced(key, batch));
+        services.handle(new DeletedServices());
+        keyed.add(LEFTOVERS);
     }
 
     public static Controller start(ControllerContext context) {
@@ -50,14 +60,19 @@ public final class EndpointsController {
     }
 
     private void reconcile(String key) {
+        if (key.equals(LEFTOVERS)) {
+            endpoints.list().stream()
+                    .filter(each -> each.label(MANAGED_BY).equals(ACCOUNT))
+                    .forEach(this::abandon);
+            return;
+        }
+        boolean unwanted = abandoned.remove(key);
         Service service = services.get(key).map(Service::new).orElse(null);
         Endpoints there = endpoints.get(key).map(Endpoints::new).orElse(null);
         if (service == null) {
             keyed.read(key, 0);
-            // Deletes them whoever wrote them, except those that older leader elections use without
-            // a Service.
-            if (there != null && !there.annotations().containsKey(LEADER)) {
-                delete(there);
+            if (unwanted) {
+                delete(key);
             }
             return;
         }
@@ -119,7 +134,31 @@ public final class EndpointsController {
         return labels;
     }
 
-    private void delete(KubeObject object) {
-        client.deleteIfThere(Resource.ENDPOINTS.path(object), null);
+    private void delete(String key) {
+        String[] parts = key.split("/", 2);
+        try {
+            client.deleteIfThere(Resource.ENDPOINTS.path(parts[0], parts[1]), null);
+        } catch (ApiException e) {
+            abandoned.add(key);
+            throw e;
+        }
+    }
+
+    private void abandon(KubeObject object) {
+        abandoned.add(object.key());
+        keyed.add(object.key());
+    }
+
+    private final class DeletedServices implements Informer.Handler {
+        @Override
+        public void added(KubeObject service) {}
+
+        @Override
+        public void updated(KubeObject before, KubeObject after) {}
+
+        @Override
+        public void deleted(KubeObject service) {
+            abandon(service);
+        }
     }
 }

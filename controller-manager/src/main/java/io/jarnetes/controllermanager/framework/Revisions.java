@@ -174,7 +174,9 @@ public final class Revisions {
             RevisionedWorkload owner, List<ControllerRevision> history, Set<String> live) {
         List<ControllerRevision> old =
                 history.stream().filter(revision -> !live.contains(label(revision))).toList();
-        int excess = old.size() - owner.revisionHistoryLimit();
+        // A StatefulSet may have a negative limit, which keeps all revisions.
+        int limit = owner.revisionHistoryLimit();
+        int excess = limit < 0 ? 0 : old.size() - limit;
         for (int i = 0; i < excess; i++) {
             client.deleteIfThere(Resource.CONTROLLER_REVISIONS.path(old.get(i)), null);
         }

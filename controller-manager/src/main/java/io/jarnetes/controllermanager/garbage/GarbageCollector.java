@@ -66,6 +66,9 @@ public final class GarbageCollector implements Controller {
     /** Used only by the single worker of {@link #resources}. */
     private final Set<Resource> followed = new HashSet<>();
 
+    /** Whether the graph has the objects of all known resources. */
+    private volatile boolean complete;
+
     private GarbageCollector(ControllerContext context) {
         this.log = context.log();
         this.events = context.events("garbage-collector-controller", ACCOUNT);
@@ -73,7 +76,7 @@ public final class GarbageCollector implements Controller {
         this.informers = context.informers();
         this.collector = new Collector(context.client(ACCOUNT), graph, this::enqueue, log);
         this.checks = context.loop("garbage", Tunable.GARBAGE_SYNCS, collector::check);
-        this.orphans = context.loop("orphans", Tunable.GARBAGE_SYNCS, collector::orphan);
+        this.orphans = context.loop("orphans", Tunable.GARBAGE_SYNCS, this::orphan);
         this.resources = context.loop("resources", 1, key -> sync());
     }
 
@@ -84,6 +87,15 @@ public final class GarbageCollector implements Controller {
         garbage.resources.start();
         context.afterFirstRound(() -> garbage.resources.addAfter(SYNC, FIRST_SYNC));
         return garbage;
+    }
+
+    /** A dependent that isn't in the graph yet would keep its reference, and be deleted for it. */
+    private void orphan(String uid) {
+        if (complete) {
+            collector.orphan(uid);
+        } else {
+            orphans.addAfter(uid, CHECK_AGAIN);
+        }
     }
 
     private void enqueue(Graph.Work work) {
@@ -143,11 +155,13 @@ public final class GarbageCollector implements Controller {
         }
         List<Resource> missing =
                 current.stream().filter(resource -> !followed.contains(resource)).toList();
+        complete = missing.isEmpty();
         for (Resource resource : missing.subList(0, Math.min(missing.size(), AT_ONCE))) {
             followed.add(resource);
             follow(resource);
         }
-        if (missing.size() > AT_ONCE) {
+        complete = missing.size() <= AT_ONCE;
+        if (!complete) {
             resources.addAfter(SYNC, NEXT_SYNC);
         }
     }

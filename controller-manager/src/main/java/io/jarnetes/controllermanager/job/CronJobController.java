@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -92,7 +93,7 @@ public final class CronJobController {
         history(cronJob, mine, "Complete", cronJob.successfulJobsHistoryLimit());
         history(cronJob, mine, "Failed", cronJob.failedJobsHistoryLimit());
         if (!cronJob.deleting() && !cronJob.suspended()) {
-            schedule(cronJob, mine, status);
+            schedule(cronJob, status);
         }
         if (!Trees.same(status, cronJob.status())) {
             ObjectNode tree = cronJob.copy();
@@ -184,7 +185,7 @@ public final class CronJobController {
                         .sorted(BY_START)
                         .toList();
         for (int i = 0; i < finished.size() - limit; i++) {
-            delete(cronJob, finished.get(i));
+            delete(cronJob, finished.get(i).name(), finished.get(i).uid());
         }
     }
 
@@ -193,12 +194,12 @@ public final class CronJobController {
             Comparator.comparing((Job job) -> job.startTime().orElse(Instant.MAX))
                     .thenComparing(Job::name);
 
-    private void delete(CronJob cronJob, Job job) {
-        ObjectNode options = ApiClient.onlyUid(job.uid());
+    private void delete(CronJob cronJob, String name, String uid) {
+        ObjectNode options = ApiClient.onlyUid(uid);
         options.put("propagationPolicy", "Background");
         try {
-            client.delete(Resource.JOBS.path(job), options);
-            events.normal(cronJob, "SuccessfulDelete", "Deleted job " + job.name());
+            client.delete(Resource.JOBS.path(cronJob.namespace(), name), options);
+            events.normal(cronJob, "SuccessfulDelete", "Deleted job " + name);
         } catch (ApiException e) {
             if (!e.notFound()) {
                 events.warning(cronJob, "FailedDelete", "Deleted job: " + e.getMessage());
@@ -240,7 +241,7 @@ public final class CronJobController {
         }
     }
 
-    private void schedule(CronJob cronJob, List<Job> mine, ObjectNode status) {
+    private void schedule(CronJob cronJob, ObjectNode status) {
         CronSchedule schedule = parsed(cronJob);
         if (schedule == null) {
             return;
@@ -278,7 +279,12 @@ public final class CronJobController {
             return;
         }
         if (cronJob.concurrencyPolicy().equals("Replace")) {
-            mine.stream().filter(job -> !job.finished()).forEach(job -> delete(cronJob, job));
+            // A Job from "kubectl create job --from" has the same owner, but isn't listed, and
+            // stays.
+            for (JsonNode active : status.path("active")) {
+                ObjectReference run = new ObjectReference(active);
+                delete(cronJob, run.name(), run.uid());
+            }
             status.remove("active");
         }
         create(cronJob, due, status);

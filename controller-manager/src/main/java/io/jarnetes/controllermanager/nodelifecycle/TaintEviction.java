@@ -20,9 +20,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Deletes pods from nodes whose NoExecute taints they don't tolerate, or only tolerated for a time
@@ -40,6 +41,14 @@ public final class TaintEviction {
     private final Informer nodes;
     private final Informer pods;
     private final Keyed keyed;
+
+    /**
+     * When each pod was first seen under a taint. The taint can't tell: those of {@code kubectl
+     * taint} have no time. So a restart begins the time anew, as upstream's does.
+     */
+    private final Map<String, Tainted> tainted = new ConcurrentHashMap<>();
+
+    private record Tainted(String uid, Instant since) {}
 
     private TaintEviction(ControllerContext context) {
         this.clock = context.clock();
@@ -80,25 +89,34 @@ public final class TaintEviction {
         }
 
         @Override
-        public void deleted(KubeObject node) {}
+        public void deleted(KubeObject node) {
+            added(node);
+        }
     }
 
     private void reconcile(String key) {
         Pod pod = pods.get(key).map(Pod::new).orElse(null);
-        if (pod == null || pod.deleting()) {
+        Duration tolerated =
+                pod == null || pod.deleting()
+                        ? null
+                        : nodes.get(pod.nodeName())
+                                .map(node -> tolerated(pod, new Node(node)))
+                                .orElse(null);
+        if (pod == null || tolerated == null) {
+            tainted.remove(key);
             return;
         }
-        Node node = nodes.get(pod.nodeName()).map(Node::new).orElse(null);
-        Instant until = node == null ? null : until(pod, node);
-        if (until == null) {
-            return;
+        Tainted first = tainted.get(key);
+        if (first == null || !first.uid.equals(pod.uid())) {
+            first = new Tainted(pod.uid(), clock.instant());
+            tainted.put(key, first);
         }
-        Duration left = Duration.between(clock.instant(), until);
+        Duration left = Duration.between(clock.instant(), first.since.plus(tolerated));
         if (left.isPositive()) {
             keyed.addAfter(key, left);
-            return;
+        } else {
+            evict(pod);
         }
-        evict(pod);
     }
 
     private void evict(Pod pod) {
@@ -108,6 +126,8 @@ public final class TaintEviction {
                     Resource.PODS.path(pod, "status"),
                     ApiClient.Patch.STRATEGIC,
                     Json.of(
+                            "metadata",
+                            Json.of("uid", pod.uid()),
                             "status",
                             Json.of(
                                     "conditions",
@@ -125,29 +145,20 @@ public final class TaintEviction {
         }
     }
 
-    /**
-     * When the pod must be deleted; null for never. The time counts from when the taint was added,
-     * or from the pod's creation if that was later.
-     */
-    static @Nullable Instant until(Pod pod, Node node) {
-        Instant first = null;
-        List<Toleration> tolerations = pod.tolerations();
-        for (JsonNode taint : node.taintTrees()) {
-            if (!Taint.of(taint).effect().equals(Taint.NO_EXECUTE)) {
+    /** How long the pod may stay on the node; null for no limit. */
+    static @Nullable Duration tolerated(Pod pod, Node node) {
+        Duration shortest = null;
+        for (Taint taint : node.taints()) {
+            if (!taint.effect().equals(Taint.NO_EXECUTE)) {
                 continue;
             }
-            Instant added = Taint.timeAdded(taint).orElse(node.creationTimestamp());
-            if (added.isBefore(pod.creationTimestamp())) {
-                added = pod.creationTimestamp();
-            }
-            Optional<Toleration> toleration = Toleration.first(tolerations, Taint.of(taint));
+            Optional<Toleration> toleration = Toleration.first(pod.tolerations(), taint);
             Long seconds = toleration.isEmpty() ? Long.valueOf(0) : toleration.get().seconds();
-            if (seconds == null) {
-                continue;
+            if (seconds != null && (shortest == null || seconds < shortest.toSeconds())) {
+                shortest =
+                        Duration.ofSeconds(Math.clamp(seconds.longValue(), 0, Integer.MAX_VALUE));
             }
-            Instant end = added.plusSeconds(Math.max(0, seconds));
-            first = first == null || end.isBefore(first) ? end : first;
         }
-        return first;
+        return shortest;
     }
 }

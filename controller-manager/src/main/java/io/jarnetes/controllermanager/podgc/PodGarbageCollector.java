@@ -163,7 +163,7 @@ public final class PodGarbageCollector implements Controller {
             client.patch(
                     Resource.PODS.path(pod, "status"),
                     ApiClient.Patch.STRATEGIC,
-                    Json.of("status", status));
+                    Json.of("metadata", Json.of("uid", pod.uid()), "status", status));
         } catch (ApiException e) {
             if (!e.notFound()) {
                 throw e;

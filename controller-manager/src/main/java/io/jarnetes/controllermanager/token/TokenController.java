@@ -13,6 +13,7 @@ import io.jarnetes.kubemodel.objects.Secret;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -66,13 +67,16 @@ public final class TokenController {
             return;
         }
         String name = secret.annotation(ACCOUNT_NAME);
-        KubeObject account = accounts.get(secret.namespace(), name).orElse(null);
-        if (account == null) {
-            // The informer of accounts may lag behind that of Secrets, so the server decides.
-            account = client.find(Resource.SERVICE_ACCOUNTS, secret.namespace(), name).orElse(null);
-        }
         String uid = secret.annotation(ACCOUNT_UID);
-        if (account == null || !uid.isEmpty() && !uid.equals(account.uid())) {
+        Predicate<KubeObject> meant = each -> uid.isEmpty() || uid.equals(each.uid());
+        // The informer of accounts may lag behind that of Secrets, so the server decides.
+        KubeObject account =
+                accounts.get(secret.namespace(), name)
+                        .filter(meant)
+                        .or(() -> client.find(Resource.SERVICE_ACCOUNTS, secret.namespace(), name))
+                        .filter(meant)
+                        .orElse(null);
+        if (account == null) {
             delete(secret);
             return;
         }

@@ -42,6 +42,7 @@ class LifetimeTest {
                 "conditions: [{type: Approved, lastUpdateTime: T}, {type: Failed, lastUpdateTime:"
                         + " T}] | 3",
                 "conditions: [{type: Approved}] | never",
+                "conditions: [{type: Reviewed, lastUpdateTime: T}] | never",
             })
     void requestsExpireByTheirState(String status, String hours) {
         Instant end =

@@ -150,4 +150,18 @@ class DaemonSetControllerTest {
         world.until("all pods to be v2", () -> settled(3, "v2"));
         assertThat(world.store().list(Resource.CONTROLLER_REVISIONS, "ns")).hasSize(2);
     }
+
+    @Test
+    void anAdoptedPodWithoutANodeStays() {
+        begin(1);
+        world.put(Resource.PODS, "{metadata: {namespace: ns, name: mine, labels: {app: agent}}}");
+        world.start(DaemonSetController::start);
+        world.until(
+                "a status",
+                () ->
+                        world.get(Resource.DAEMON_SETS, "agent")
+                                        .number(0, "status", "currentNumberScheduled")
+                                == 1);
+        assertThat(world.get(Resource.PODS, "mine").deleting()).isFalse();
+    }
 }

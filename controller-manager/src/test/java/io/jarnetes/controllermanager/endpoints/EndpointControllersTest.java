@@ -149,4 +149,21 @@ class EndpointControllersTest {
                 "the Endpoints of own to be deleted", () -> world.gone(Resource.ENDPOINTS, "own"));
         assertThat(world.gone(Resource.ENDPOINTS, "lock")).isFalse();
     }
+
+    @Test
+    void endpointsWithoutAServiceStayUnlessTheyAreOurLeftovers() {
+        world.put(Resource.ENDPOINTS, "{metadata: {namespace: ns, name: early}}");
+        world.put(
+                Resource.ENDPOINTS,
+                "{metadata: {namespace: ns, name: left, labels:"
+                        + " {endpoints.kubernetes.io/managed-by: endpoint-controller}}}");
+        begin();
+        world.until("the leftover to go", () -> world.gone(Resource.ENDPOINTS, "left"));
+        world.until("the Endpoints of web", () -> !world.gone(Resource.ENDPOINTS, "web"));
+        world.put(Resource.ENDPOINTS, "{metadata: {namespace: ns, name: lone}}");
+        world.caughtUp(Resource.ENDPOINTS);
+        world.delete(Resource.SERVICES, "web");
+        world.until("those of web to go", () -> world.gone(Resource.ENDPOINTS, "web"));
+        assertThat(world.names(Resource.ENDPOINTS)).containsExactlyInAnyOrder("early", "lone");
+    }
 }

@@ -302,4 +302,18 @@ class GarbageCollectorTest {
         world.until("the garbage to be deleted", () -> left().equals(Set.of("owner")));
         assertThat(world.names(Resource.NODES)).containsExactly("node-0");
     }
+
+    /** The owner's resource is listed long before the dependent's. */
+    @Test
+    void dependentsThatAreOrphanedBeforeTheStartStay() {
+        thing("owner", false);
+        world.put(
+                Resource.LEASES,
+                "{metadata: {namespace: ns, name: kept, ownerReferences: [{apiVersion: v1,"
+                        + " kind: ConfigMap, name: owner, uid: uid-owner}]}}");
+        world.delete(Resource.CONFIG_MAPS, "owner", "Orphan");
+        start();
+        world.until("the owner to go", () -> left().isEmpty());
+        assertThat(world.get(Resource.LEASES, "kept").owners()).isEmpty();
+    }
 }

@@ -202,4 +202,20 @@ class CronJobControllerTest {
         assertThat(Trees.text(world.get(Resource.CRON_JOBS, "c").tree(), "status", "active"))
                 .isEmpty();
     }
+
+    @Test
+    void policyReplaceSparesAJobThatAUserMade() {
+        cronJob("concurrencyPolicy: Replace");
+        world.put(
+                Resource.JOBS,
+                "{metadata: {namespace: ns, name: mine, ownerReferences: [%s]}}"
+                        .formatted(
+                                Resource.CRON_JOBS
+                                        .controllerReference(world.get(Resource.CRON_JOBS, "c"))
+                                        .tree()));
+        world.caughtUp(Resource.JOBS);
+        minute();
+        world.until("a run", () -> active() == 1);
+        assertThat(world.gone(Resource.JOBS, "mine")).isFalse();
+    }
 }

@@ -259,4 +259,31 @@ class NodeLifecycleControllerTest {
         checked();
         assertThat(readiness()).isEqualTo("True");
     }
+
+    @Test
+    void aTolerationCountsFromWhenTheTaintIsSeen() {
+        node("a", "True");
+        pod("patient", "a");
+        world.edit(
+                Resource.PODS,
+                "patient",
+                "{spec: {tolerations: [{operator: Exists, tolerationSeconds: 3600}]}}");
+        world.advance(Duration.ofDays(1));
+        world.edit(Resource.NODES, "a", "{spec: {taints: [{key: k, effect: NoExecute}]}}");
+        world.start(TaintEviction::start).caughtUp(Resource.PODS, Resource.NODES);
+        pod("hasty", "a");
+        world.until("the first eviction", () -> world.get(Resource.PODS, "hasty").deleting());
+        assertThat(world.get(Resource.PODS, "patient").deleting()).isFalse();
+        world.until(
+                "the second eviction",
+                () -> {
+                    world.advance(Duration.ofHours(1));
+                    world.edit(
+                            Resource.PODS,
+                            "patient",
+                            "{metadata: {annotations: {now: '%s'}}}"
+                                    .formatted(world.clock().instant()));
+                    return world.get(Resource.PODS, "patient").deleting();
+                });
+    }
 }

@@ -71,18 +71,16 @@ class NodeTaintsTest {
 
     @Test
     void podsAreEvictedWhenTheirTolerationEnds() {
-        assertThat(TaintEviction.until(new Pod(pod("a")), new Node(TAINTED)))
-                .isEqualTo(Instant.parse("2026-01-02T00:00:00Z"));
+        assertThat(TaintEviction.tolerated(new Pod(pod("a")), new Node(TAINTED))).isZero();
         KubeObject patient =
                 with(
                         pod("a"),
                         "{'spec': {'tolerations': [{'key': 'node.kubernetes.io/unreachable',"
                                 + " 'operator': 'Exists', 'effect': 'NoExecute',"
                                 + " 'tolerationSeconds': 300}]}}");
-        assertThat(TaintEviction.until(new Pod(patient), new Node(TAINTED)))
-                .isEqualTo(Instant.parse("2026-01-02T00:05:00Z"));
+        assertThat(TaintEviction.tolerated(new Pod(patient), new Node(TAINTED))).hasMinutes(5);
         KubeObject staying = with(pod("a"), "{'spec': {'tolerations': [{'operator': 'Exists'}]}}");
-        assertThat(TaintEviction.until(new Pod(staying), new Node(TAINTED))).isNull();
+        assertThat(TaintEviction.tolerated(new Pod(staying), new Node(TAINTED))).isNull();
     }
 
     @Test
@@ -142,11 +140,8 @@ class NodeTaintsTest {
                                 + " 'tolerationSeconds': 60}, {'key': 'a', 'operator': 'Exists',"
                                 + " 'tolerationSeconds': 30}, {'key': 'b', 'operator': 'Equal',"
                                 + " 'value': '', 'tolerationSeconds': 90}]}}");
-        assertThat(TaintEviction.until(new Pod(pod), new Node(two)))
-                .isEqualTo(Instant.parse("2026-01-02T00:01:00Z"));
-        KubeObject young = with(pod, "{'metadata': {'creationTimestamp': '2026-01-03T00:00:00Z'}}");
-        assertThat(TaintEviction.until(new Pod(young), new Node(two)))
-                .isEqualTo(Instant.parse("2026-01-03T00:01:00Z"));
-        assertThat(TaintEviction.until(new Pod(pod("p")), new Node(node("True", "")))).isNull();
+        assertThat(TaintEviction.tolerated(new Pod(pod), new Node(two))).hasMinutes(1);
+
+        assertThat(TaintEviction.tolerated(new Pod(pod("p")), new Node(node("True", "")))).isNull();
     }
 }

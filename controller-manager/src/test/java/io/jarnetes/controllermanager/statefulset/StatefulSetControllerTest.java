@@ -247,4 +247,16 @@ class StatefulSetControllerTest {
             assertThat(other.names(Resource.CONTROLLER_REVISIONS)).hasSize(2).contains(name);
         }
     }
+
+    @Test
+    void aNegativeHistoryLimitKeepsAllRevisions() {
+        set("minReadySeconds: 0");
+        world.edit(Resource.STATEFUL_SETS, "db", "{spec: {revisionHistoryLimit: -1}}");
+        world.start(StatefulSetController::start);
+        for (String image : List.of("v1", "v2", "v3")) {
+            image(image);
+            world.until(image, () -> settled(2));
+        }
+        assertThat(revisions()).isEqualTo(3);
+    }
 }

@@ -130,4 +130,19 @@ class TokenControllerTest {
             assertThat(data(world, "t", "token")).isEqualTo(token);
         }
     }
+
+    @Test
+    void aSecretOfARecreatedAccountStaysWhileTheInformerLags() throws Exception {
+        try (World world = world(keys("EC", 256))) {
+            world.put(Resource.SERVICE_ACCOUNTS, "{metadata: {namespace: ns, name: bot}}");
+            world.start(TokenController::start).caughtUp(Resource.SERVICE_ACCOUNTS);
+            world.server().hold(Resource.SERVICE_ACCOUNTS);
+            world.delete(Resource.SERVICE_ACCOUNTS, "bot");
+            world.put(
+                    Resource.SERVICE_ACCOUNTS,
+                    "{metadata: {namespace: ns, name: bot, uid: second}}");
+            secret(world, "t", ", kubernetes.io/service-account.uid: second");
+            world.until("the token", () -> !data(world, "t", "token").isEmpty());
+        }
+    }
 }

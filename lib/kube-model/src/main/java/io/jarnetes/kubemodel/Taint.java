@@ -1,8 +1,6 @@
 package io.jarnetes.kubemodel;
 
-import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /** Keeps pods without a matching {@link Toleration} away from a node. */
@@ -25,11 +23,6 @@ public record Taint(String key, String value, String effect) {
     /** The taint without its value: only key and effect identify a taint. */
     public Taint withoutValue() {
         return new Taint(key, "", effect);
-    }
-
-    /** When a node got the taint; this isn't part of the taint's identity. */
-    public static Optional<Instant> timeAdded(JsonNode taint) {
-        return KubeObject.time(taint.path("timeAdded"));
     }
 
     /** Whether it prevents scheduling, instead of only discouraging it. */
