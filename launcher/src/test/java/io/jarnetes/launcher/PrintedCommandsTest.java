@@ -46,6 +46,7 @@ class PrintedCommandsTest {
         assertThat(printed(dir.resolve("data"))).noneMatch(line -> line.contains("#"));
         assertThat(err.toString(UTF_8).lines())
                 .containsExactly(
+                        "# only in Jarnetes: kube-apiserver --simulated-nodes",
                         "# only in Jarnetes: kube-controller-manager --leader-elect-identity",
                         "# only in Jarnetes: kube-scheduler --leader-elect-identity");
     }

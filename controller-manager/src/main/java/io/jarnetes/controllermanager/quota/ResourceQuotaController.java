@@ -5,23 +5,24 @@ import io.jarnetes.controllermanager.framework.ControllerContext;
 import io.jarnetes.controllermanager.framework.Keyed;
 import io.jarnetes.controllermanager.framework.Tunable;
 import io.jarnetes.kubeclient.ApiClient;
+import io.jarnetes.kubeclient.Discovery;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.PodResources;
 import io.jarnetes.kubemodel.Quantity;
-import io.jarnetes.kubemodel.Quantity.Format;
 import io.jarnetes.kubemodel.Trees;
-import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.objects.ResourceQuota;
-import io.jarnetes.kubemodel.objects.networking.Service;
-import io.jarnetes.kubemodel.objects.storage.PersistentVolumeClaim;
-import java.math.BigDecimal;
+import io.jarnetes.kubemodel.quota.QuotaUsage;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Writes status.hard and status.used. */
@@ -29,26 +30,16 @@ public final class ResourceQuotaController {
 
     private static final String ACCOUNT = "resourcequota-controller";
 
-    /** The resources that {@code count/<name>} and the older short names can refer to. */
-    private static final List<Resource> COUNTED =
-            List.of(
-                    Resource.PODS,
-                    Resource.SERVICES,
-                    Resource.SECRETS,
-                    Resource.CONFIG_MAPS,
-                    Resource.REPLICATION_CONTROLLERS,
-                    Resource.RESOURCE_QUOTAS,
-                    Resource.PERSISTENT_VOLUME_CLAIMS,
-                    Resource.DEPLOYMENTS,
-                    Resource.REPLICA_SETS,
-                    Resource.STATEFUL_SETS,
-                    Resource.DAEMON_SETS,
-                    Resource.JOBS,
-                    Resource.CRON_JOBS);
+    /** The key for looking at the served resources. Keys of quotas have a slash. */
+    private static final String DISCOVER = "resources";
+
+    private static final Duration DISCOVERY_PERIOD = Duration.ofSeconds(10);
+    private static final Duration SYNC_WAIT = Duration.ofSeconds(1);
 
     private final ApiClient client;
     private final Informer quotas;
-    private final Map<Resource, Informer> counted = new HashMap<>();
+    private final CountedResources counted;
+    private final Clock clock;
     private final Keyed keyed;
     private final Duration period;
 
@@ -60,12 +51,11 @@ public final class ResourceQuotaController {
                 new Keyed(context, "resourcequota", Tunable.QUOTA_SYNCS, this::reconcile)
                         .needs(quotas);
         quotas.handle(new NewLimits());
-        for (Resource resource : COUNTED) {
-            Informer informer = context.informer(resource);
-            counted.put(resource, informer);
-            keyed.needs(informer);
-            informer.handle(new Replenishment());
-        }
+        this.clock = context.clock();
+        this.counted =
+                new CountedResources(
+                        new Discovery(client), context.informers(), Replenishment::new);
+        keyed.addAfter(DISCOVER, DISCOVERY_PERIOD);
     }
 
     public static Controller start(ControllerContext context) {
@@ -94,18 +84,24 @@ public final class ResourceQuotaController {
         public void deleted(KubeObject quota) {}
     }
 
-    /** Recalculates when objects are deleted and when pods finish. */
+    /** Recalculates when an object is deleted, or changes what it uses of a quota. */
     private final class Replenishment implements Informer.Handler {
+
+        private final QuotaUsage usage;
+
+        Replenishment(QuotaUsage usage) {
+            this.usage = usage;
+        }
 
         @Override
         public void added(KubeObject object) {}
 
         @Override
         public void updated(KubeObject before, KubeObject after) {
-            if (after.kind().equals("Pod")
-                    && new Pod(after).finished()
-                    && !new Pod(before).finished()) {
-                deleted(after);
+            for (KubeObject quota : quotas.list(after.namespace())) {
+                if (!share(usage, quota, before).equals(share(usage, quota, after))) {
+                    keyed.addPaced(quota.key());
+                }
             }
         }
 
@@ -116,67 +112,63 @@ public final class ResourceQuotaController {
     }
 
     private void reconcile(String key) {
+        if (key.equals(DISCOVER)) {
+            keyed.addAfter(DISCOVER, DISCOVERY_PERIOD);
+            if (counted.refresh(resources(quotas.list()))) {
+                quotas.list().forEach(quota -> keyed.add(quota.key()));
+            }
+            return;
+        }
         ResourceQuota quota = quotas.get(key).map(ResourceQuota::new).orElse(null);
         if (quota == null) {
             keyed.read(key, 0);
             return;
         }
-        keyed.read(key, objects(Resource.PODS, quota.namespace()).size());
         keyed.addAfter(key, period);
+        // What can't be counted now keeps its last value.
+        Map<String, Quantity> amounts = PodResources.quantities(quota.status(), "used");
+        amounts.putAll(count(quota));
         ObjectNode used = Trees.object();
-        for (var entry : quota.hard().properties()) {
-            BigDecimal amount = used(quota, entry.getKey());
+        for (String limit : quota.hard().propertyNames()) {
+            Quantity amount = amounts.get(limit);
             if (amount != null) {
-                boolean binary = Quantity.at(entry.getValue()).format() == Format.BINARY_SI;
-                Format format = binary ? Format.BINARY_SI : Format.DECIMAL_SI;
-                used.put(entry.getKey(), Quantity.of(amount, format).text());
+                used.put(limit, amount.text());
             }
         }
         ObjectNode status = Json.of("hard", quota.hard().deepCopy(), "used", used);
         client.updateStatus(Resource.RESOURCE_QUOTAS, quota, status);
     }
 
-    /** The usage of one limit; null if its name is unknown. */
-    private @Nullable BigDecimal used(ResourceQuota quota, String name) {
-        String namespace = quota.namespace();
-        if (name.startsWith("count/")) {
-            Resource resource = named(name.substring("count/".length()));
-            return resource == null
-                    ? null
-                    : BigDecimal.valueOf(objects(resource, namespace).size());
-        }
-        if (name.startsWith("services")) {
-            return Usage.services(name, Service.all(objects(Resource.SERVICES, namespace)));
-        }
-        if (name.endsWith("persistentvolumeclaims") || name.endsWith("requests.storage")) {
-            return Usage.claims(
-                    name,
-                    PersistentVolumeClaim.all(
-                            objects(Resource.PERSISTENT_VOLUME_CLAIMS, namespace)));
-        }
-        Resource resource = named(name);
-        if (resource != null && !resource.equals(Resource.PODS)) {
-            return BigDecimal.valueOf(objects(resource, namespace).size());
-        }
-        return Usage.pods(
-                name,
-                objects(Resource.PODS, namespace).stream()
-                        .map(Pod::new)
-                        .filter(pod -> Usage.inScope(quota, pod))
-                        .toList());
-    }
-
-    private static @Nullable Resource named(String groupResource) {
-        for (Resource resource : COUNTED) {
-            if (resource.groupResource().equals(groupResource)) {
-                return resource;
+    private Map<String, Quantity> count(ResourceQuota quota) {
+        Map<String, Quantity> sum = new HashMap<>();
+        int read = 0;
+        for (Map.Entry<String, Informer> each : counted.of(resources(List.of(quota))).entrySet()) {
+            if (!each.getValue().awaitSynced(SYNC_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+                keyed.addAfter(quota.key(), DISCOVERY_PERIOD);
+                continue;
+            }
+            QuotaUsage usage = QuotaUsage.of(each.getKey());
+            usage.counted(quota.hard().propertyNames())
+                    .forEach(limit -> sum.putIfAbsent(limit, Quantity.ZERO));
+            for (KubeObject object : each.getValue().list(quota.namespace())) {
+                PodResources.add(sum, share(usage, quota, object));
+                read++;
             }
         }
-        return null;
+        keyed.read(quota.key(), read);
+        return sum;
     }
 
-    private List<KubeObject> objects(Resource resource, String namespace) {
-        Informer informer = counted.get(resource);
-        return informer == null ? List.of() : informer.list(namespace);
+    private Map<String, Quantity> share(QuotaUsage usage, KubeObject quota, KubeObject object) {
+        return usage.inScopes(quota.tree(), object.tree())
+                ? usage.at(clock.instant(), object.tree())
+                : Map.of();
+    }
+
+    private static Set<String> resources(List<KubeObject> quotas) {
+        return quotas.stream()
+                .flatMap(quota -> new ResourceQuota(quota).hard().propertyNames().stream())
+                .flatMap(limit -> QuotaUsage.resourcesOf(limit).stream())
+                .collect(Collectors.toSet());
     }
 }

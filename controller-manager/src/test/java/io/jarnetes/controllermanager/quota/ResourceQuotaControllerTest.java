@@ -52,4 +52,34 @@ class ResourceQuotaControllerTest {
                 "{\"pods\":\"1\",\"requests.cpu\":\"500m\",\"limits.memory\":\"1Gi\","
                         + "\"secrets\":\"0\",\"count/deployments.apps\":\"0\"}");
     }
+
+    @Test
+    void countsAnyServedResource() {
+        world.put(Resource.LEASES, "{metadata: {namespace: ns, name: l}}");
+        world.put(
+                Resource.RESOURCE_QUOTAS,
+                "{metadata: {namespace: ns, name: q}, spec: {hard:"
+                        + " {count/leases.coordination.k8s.io: '2', count/none.example.com: '1'}}}");
+        world.start(ResourceQuotaController::start);
+        says("{\"count/leases.coordination.k8s.io\":\"1\"}");
+        world.delete(Resource.LEASES, "l");
+        says("{\"count/leases.coordination.k8s.io\":\"0\"}");
+    }
+
+    @Test
+    void givesBackWhatAnUpdateFrees() {
+        world.put(
+                Resource.PODS,
+                "{metadata: {namespace: ns, name: a}, spec: {resources: {requests: {cpu: '2'}}}}");
+        world.put(
+                Resource.RESOURCE_QUOTAS,
+                "{metadata: {namespace: ns, name: q}, spec: {hard: {cpu: '4', count/pods: '4'},"
+                        + " scopes: [NotTerminating]}}");
+        world.start(ResourceQuotaController::start);
+        says("{\"cpu\":\"2\",\"count/pods\":\"1\"}");
+        world.edit(Resource.PODS, "a", "{spec: {resources: {requests: {cpu: '1'}}}}");
+        says("{\"cpu\":\"1\",\"count/pods\":\"1\"}");
+        world.edit(Resource.PODS, "a", "{spec: {activeDeadlineSeconds: 5}}");
+        says("{\"cpu\":\"0\",\"count/pods\":\"0\"}");
+    }
 }

@@ -21,7 +21,9 @@ public final class CommandLines {
     private static final String SERVICE_RANGE = "--service-cluster-ip-range=10.0.0.0/24";
     private static final String PLAIN_LOOPBACK = "--permit-plain-loopback";
     private static final String IDENTITY = "--leader-elect-identity";
-    private static final List<String> OWN_FLAGS = List.of(PLAIN_LOOPBACK, IDENTITY);
+    private static final String SIMULATED_NODES = "--simulated-nodes";
+    private static final List<String> OWN_FLAGS =
+            List.of(SIMULATED_NODES, PLAIN_LOOPBACK, IDENTITY);
 
     private final UpOptions options;
     private final BindAddress bind;
@@ -161,6 +163,9 @@ public final class CommandLines {
         args.add("--anonymous-auth=false");
         args.add("--authorization-mode=Node,RBAC");
         args.add("--enable-admission-plugins=NodeRestriction");
+        if (options.nodes() > 0) {
+            args.add(SIMULATED_NODES + "=" + String.join(",", nodeNames()));
+        }
         args.add("--client-ca-file=" + file("ca.crt"));
         if (options.temporary()) {
             // A new JVM's first TLS handshake would delay its first test.
@@ -207,10 +212,14 @@ public final class CommandLines {
 
     private List<String> nodes() {
         List<String> args = new ArrayList<>();
-        for (int node = 0; node < options.nodes(); node++) {
-            args.add("--kubeconfig=" + file("node-" + node + ".kubeconfig"));
+        for (String node : nodeNames()) {
+            args.add("--kubeconfig=" + file(node + ".kubeconfig"));
         }
         args.add("--volumes-kubeconfig=" + file("admin.kubeconfig"));
         return args;
+    }
+
+    private List<String> nodeNames() {
+        return IntStream.range(0, options.nodes()).mapToObj(node -> "node-" + node).toList();
     }
 }

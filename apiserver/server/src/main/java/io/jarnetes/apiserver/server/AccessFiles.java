@@ -81,7 +81,7 @@ record AccessFiles(
                 authorities(config.authentication().frontProxyCa()),
                 tokens == null ? null : TokenFile.read(tokens),
                 proxy(config.authentication()),
-                AdmissionFile.read(config.admission().configuration()),
+                AdmissionFile.read(config.admission().configuration(), log),
                 issuers(config),
                 webhook(config, log),
                 authorizers(config.authorization()),

@@ -12,6 +12,7 @@ import io.jarnetes.apiserver.server.admission.AdmissionChain;
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.admission.QuotaLedger;
+import io.jarnetes.apiserver.server.admission.optional.OptionalPlugins;
 import io.jarnetes.apiserver.server.admission.plugins.AdmissionPlugins;
 import io.jarnetes.apiserver.server.admission.plugins.BuiltInPlugins;
 import io.jarnetes.apiserver.server.admission.policies.Patches;
@@ -19,12 +20,18 @@ import io.jarnetes.apiserver.server.admission.policies.Policies;
 import io.jarnetes.apiserver.server.admission.webhooks.Webhooks;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
 import io.jarnetes.apiserver.server.listers.RegistryListers;
+import io.jarnetes.apiserver.server.listers.RegistryNamespaces;
 import io.jarnetes.apiserver.server.listers.RegistryQuotas;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.registry.Served;
+import io.jarnetes.apiserver.server.registry.ServedResources;
 import io.jarnetes.apiserver.server.registry.managedfields.Overlay;
 import io.jarnetes.apiserver.server.reviews.HookClients;
+import io.jarnetes.apiserver.server.reviews.ServiceRoutes;
+import io.jarnetes.base.log.Log;
 import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -56,6 +63,37 @@ interface AdmissionModule {
                 config.admission().unreachableSeconds(),
                 files.admission().podSecurity(),
                 files.admission().limited());
+    }
+
+    @Provides
+    @ElementsIntoSet
+    static Set<AdmissionPlugin> optional(
+            ApiServerConfig config, OptionalPlugins optional, AccessFiles files, Closer closer) {
+        Set<AdmissionPlugin> plugins = new HashSet<>();
+        for (String name : config.admission().enabled()) {
+            try {
+                files.admission()
+                        .settings(name, settings -> optional.make(name, settings))
+                        .ifPresent(
+                                plugin -> plugins.add(closer.add(plugin, AdmissionPlugin::close)));
+            } catch (IOException e) {
+                throw new IllegalArgumentException(
+                        "couldn't init admission plugin \"%s\": can't read %s"
+                                .formatted(name, e.getMessage()),
+                        e);
+            }
+        }
+        return plugins;
+    }
+
+    @Provides
+    static OptionalPlugins optionalPlugins(
+            Listers listers,
+            Authorizer authorizer,
+            ServedResources served,
+            RegistryNamespaces namespaces,
+            Log log) {
+        return new OptionalPlugins(listers, authorizer, served, namespaces, log);
     }
 
     @Provides
@@ -92,6 +130,11 @@ interface AdmissionModule {
     private static HookClients clients(
             HookClients clients, AccessFiles files, String plugin, Closer closer) {
         return closer.add(clients.as(files.admission().of(plugin)), HookClients::close);
+    }
+
+    @Provides
+    static ServiceRoutes routes(ApiServerConfig config, Listers listers, RandomGenerator random) {
+        return new ServiceRoutes(listers, Set.copyOf(config.admission().simulatedNodes()), random);
     }
 
     @Binds

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.base.Eventually;
+import io.jarnetes.base.log.Log;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -179,8 +180,33 @@ class AdmissionFileTest {
             throws Exception {
         String kind = plugin.equals("PodSecurity") ? POD_SECURITY : QUOTAS;
         Path file = file("- {name: %s, configuration: {%s%s}}".formatted(plugin, kind, settings));
-        assertThatThrownBy(() -> AdmissionFile.read(file))
+        assertThatThrownBy(() -> AdmissionFile.read(file, Log.none()))
                 .hasMessageContaining(file + ": couldn't init admission plugin \"" + plugin + "\"")
                 .hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {name: PodSecurity, config: {}} | unknown field "plugins[0].config"
+                    {name: PodSecurity, configuration: pods.yaml} | must contain an object
+                    {name: MutatingAdmissionWebhook, configuration: {apiVersion: apiserver.config.k8s.io/v1, kind: WebhookAdmissionConfiguration, kubeconfig: /k}} | unknown field "kubeconfig"
+                    {name: MutatingAdmissionWebhook, configuration: {apiVersion: apiserver.config.k8s.io/v1, kind: WebhookAdmissionConfiguration, kubeConfigFile: k}} | must be an absolute file path
+                    {name: MutatingAdmissionPolicy, configuration: {apiVersion: apiserver.config.k8s.io/v1, kind: MutatingAdmissionPolicyConfiguration, staticManifestsDir: /d}} | unknown field "staticManifestsDir"
+                    """)
+    void noEntryIsIgnoredForAMistake(String entry, String message) throws Exception {
+        Path file = file("- " + entry);
+        assertThatThrownBy(() -> AdmissionFile.read(file, Log.none()))
+                .hasMessageContaining(message);
+    }
+
+    @Test
+    void theOldestPluginsTakeTheWholeFile() throws Exception {
+        Path file = Files.writeString(dir.resolve("old.yaml"), "imagePolicy: {allowTTL: 5}");
+        byte[] settings =
+                AdmissionFile.read(file, Log.none()).settings("ImagePolicyWebhook", text -> text);
+        assertThat(settings).isEqualTo(Files.readAllBytes(file));
     }
 }

@@ -51,7 +51,7 @@ class SimulatedServersTest {
 
     @Test
     void simulatedWebhooksAreSkippedWithAWarning() throws Exception {
-        try (ServedApi api = new ServedApi(dir);
+        try (ServedApi api = new ServedApi(dir, "--simulated-nodes=node-0");
                 ServedClient client = new ServedClient(api.url())) {
             for (List<String> each : SERVICE) {
                 create(client, each.getFirst(), each.getLast());
@@ -88,7 +88,7 @@ class SimulatedServersTest {
     /** The API must count as available, because otherwise no namespace could be deleted. */
     @Test
     void simulatedAggregatedApisHaveNoResources() throws Exception {
-        try (ServedApi api = new ServedApi(dir);
+        try (ServedApi api = new ServedApi(dir, "--simulated-nodes=node-0");
                 ServedClient client = new ServedClient(api.url())) {
             for (List<String> each : SERVICE) {
                 create(client, each.getFirst(), each.getLast());

@@ -1,6 +1,8 @@
 package io.jarnetes.apiserver.server.admission;
 
 import io.jarnetes.apiserver.server.authentication.UserInfo;
+import io.jarnetes.apiserver.server.registry.validation.NameRules;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -55,5 +57,22 @@ public record AdmissionAttributes(
     /** {@code pods} or {@code deployments.apps}, as messages name a resource. */
     public String groupResource() {
         return group.isEmpty() ? resource : resource + '.' + group;
+    }
+
+    /** The new object, if the request writes a pod and none of its subresources. */
+    public Optional<ObjectNode> pod() {
+        return isResource("", "pods") ? Optional.ofNullable(object) : Optional.empty();
+    }
+
+    /** Whether the object is in a namespace. A Namespace isn't, though its requests name one. */
+    public boolean inNamespace() {
+        return !namespace.isEmpty() && !(group.isEmpty() && resource.equals("namespaces"));
+    }
+
+    /** Notes something for the audit events, unless a webhook has chosen an invalid key. */
+    public void annotate(String prefix, String key, String value) {
+        if (NameRules.qualifiedName(prefix + "/" + key).isEmpty()) {
+            annotations.accept(prefix + "/" + key, value);
+        }
     }
 }

@@ -1,7 +1,9 @@
 package io.jarnetes.apiserver.server.admission;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.kubemodel.Trees;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** The plugins that are on, in upstream's order. Immutable. */
 public final class AdmissionChain {
@@ -23,10 +25,12 @@ public final class AdmissionChain {
      * @throws ApiException of the first plugin that refuses
      */
     public void mutate(AdmissionAttributes attributes) throws ApiException {
+        JsonNode managed = Trees.find(attributes.object(), "metadata", "managedFields");
         Reinvocation rounds = new Reinvocation();
         mutate(attributes, rounds);
         if (rounds.begin()) {
             mutate(attributes, rounds);
+            ManagedFieldsGuard.check(attributes, managed);
         }
     }
 

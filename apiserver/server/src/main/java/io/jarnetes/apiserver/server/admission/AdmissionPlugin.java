@@ -35,4 +35,7 @@ public interface AdmissionPlugin {
      * @throws ApiException to refuse the write
      */
     default void validate(AdmissionAttributes attributes) throws ApiException {}
+
+    /** Closes the connections that the plugin has opened. */
+    default void close() {}
 }

@@ -1,5 +1,7 @@
 package io.jarnetes.apiserver.server.admission;
 
+import io.jarnetes.apiserver.schema.GroupResource;
+import io.jarnetes.apiserver.server.errors.ApiException;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -27,4 +29,23 @@ public interface Listers {
      * @param namespace empty for all namespaces
      */
     List<ObjectNode> list(String group, String resource, String namespace);
+
+    /** Waits until the cache of a resource has everything that was written before. */
+    void catchUp(String group, String resource, String namespace);
+
+    /** One object from the cache, or from etcd if the cache doesn't have it. */
+    default Optional<ObjectNode> find(
+            String group, String resource, String namespace, String name) {
+        return get(group, resource, namespace, name)
+                .or(() -> live(group, resource, namespace, name));
+    }
+
+    /**
+     * @throws ApiException NotFound if the namespace doesn't exist
+     */
+    default ObjectNode namespace(String name) {
+        return find("", "namespaces", "", name)
+                .orElseThrow(
+                        () -> ApiException.notFound(new GroupResource("", "namespaces"), name));
+    }
 }

@@ -4,7 +4,7 @@ import io.jarnetes.apiserver.server.errors.ApiException;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Where ResourceQuotas note what is used of them: the one thing that admission writes. */
+/** Where ResourceQuotas note what is used of them. */
 @FunctionalInterface
 public interface QuotaLedger {
 

@@ -9,7 +9,7 @@ import io.jarnetes.apiserver.server.endpoints.request.ApiHandler;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.informers.Informer;
 import io.jarnetes.apiserver.server.registry.Registry;
-import io.jarnetes.apiserver.server.reviews.ServiceRoute;
+import io.jarnetes.apiserver.server.reviews.ServiceRoutes;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubemodel.Trees;
@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.random.RandomGenerator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -38,29 +37,24 @@ public final class Aggregation implements Informer.Sink, AutoCloseable {
     /** The path of a version's OpenAPI document begins with this. */
     private static final String OPENAPI = "/openapi/v3";
 
-    private final Listers listers;
     private final FrontProxy proxy;
-    private final RandomGenerator random;
+    private final ServiceRoutes routes;
 
     private final AvailabilityChecks checks;
     private final Map<String, RemoteApi> byName = new HashMap<>();
     private volatile Map<GroupVersion, RemoteApi> apis = Map.of();
 
-    /**
-     * @param random chooses among endpoints; must be safe for all threads
-     */
     @Inject
     public Aggregation(
             Registry registry,
             Listers listers,
             FrontProxy proxy,
-            RandomGenerator random,
+            ServiceRoutes routes,
             InstantSource clock,
             Supervisor supervisor,
             Log log) {
-        this.listers = listers;
         this.proxy = proxy;
-        this.random = random;
+        this.routes = routes;
 
         this.checks = new AvailabilityChecks(registry, listers, () -> apis, clock, supervisor, log);
     }
@@ -194,7 +188,7 @@ public final class Aggregation implements Informer.Sink, AutoCloseable {
         return RemoteServer.following(
                 host + ":" + port,
                 host,
-                new ServiceRoute(listers, namespace, name, port, random),
+                routes.to(namespace, name, port),
                 new ApiServiceTls(spec, proxy.identity()));
     }
 

@@ -30,6 +30,11 @@ public final class ConfigFormat {
         this.types = new FieldTypes(fields);
     }
 
+    /** The format of a file that needs no {@code kind} and {@code apiVersion}. */
+    public static ConfigFormat withoutKind(String fields) {
+        return new ConfigFormat("", List.of(), fields);
+    }
+
     /**
      * Reads a file in YAML or JSON.
      *
@@ -43,8 +48,24 @@ public final class ConfigFormat {
             throw new IllegalArgumentException("couldn't get version/kind: " + e.getMessage(), e);
         }
         if (!(document.tree() instanceof ObjectNode tree)) {
-            throw new IllegalArgumentException("the file must contain an object of kind " + kind);
+            throw new IllegalArgumentException(
+                    "the file must contain an object" + (kind.isEmpty() ? "" : " of kind " + kind));
         }
+        if (!kind.isEmpty()) {
+            requireKind(tree);
+        }
+        List<String> errors = new ArrayList<>(document.strictErrors());
+        FieldTypes.Findings found = types.check(tree);
+        errors.addAll(found.mistyped());
+        errors.addAll(found.unknown());
+        if (!errors.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "strict decoding error: " + String.join(", ", errors));
+        }
+        return tree;
+    }
+
+    private void requireKind(ObjectNode tree) {
         String version = Trees.text(tree, "apiVersion");
         if (Trees.text(tree, "kind").isEmpty()) {
             throw new IllegalArgumentException("Object 'Kind' is missing in the file");
@@ -60,14 +81,5 @@ public final class ConfigFormat {
                             + " of "
                             + versions.getFirst());
         }
-        List<String> errors = new ArrayList<>(document.strictErrors());
-        FieldTypes.Findings found = types.check(tree);
-        errors.addAll(found.mistyped());
-        errors.addAll(found.unknown());
-        if (!errors.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "strict decoding error: " + String.join(", ", errors));
-        }
-        return tree;
     }
 }

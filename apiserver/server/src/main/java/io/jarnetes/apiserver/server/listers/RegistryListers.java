@@ -24,6 +24,8 @@ public final class RegistryListers implements Listers {
 
     private static final ListOptions CACHED =
             new ListOptions("", "", "0", "", 0, "", false, null, null);
+    private static final ListOptions CONSISTENT =
+            new ListOptions("", "", "", "", 0, "", false, null, null);
 
     /**
      * Enough for the objects that a busy server reads again and again: namespaces, accounts,
@@ -98,5 +100,11 @@ public final class RegistryListers implements Listers {
         // A long list would only push out objects that are read often.
         boolean few = items.size() <= TREES / 8;
         return items.stream().map(item -> few ? tree(item) : item.tree()).toList();
+    }
+
+    @Override
+    public void catchUp(String group, String resource, String namespace) {
+        registry.find(new GroupResource(group, resource), "")
+                .ifPresent(store -> store.list(RequestContext.internal(namespace), CONSISTENT));
     }
 }

@@ -200,13 +200,15 @@ public record ApiServerConfig(
      * Plugins by upstream's names, and the seconds of the two tolerations that pods get.
      *
      * @param configuration of the plugins, null for none
+     * @param simulatedNodes the nodes whose pods run no server, so that their webhooks are skipped
      */
     public record Admission(
             List<String> enabled,
             List<String> disabled,
             @Nullable Path configuration,
             long notReadySeconds,
-            long unreachableSeconds) {}
+            long unreachableSeconds,
+            List<String> simulatedNodes) {}
 
     /**
      * @param serviceRanges CIDRs of cluster IPs, at most one for each family

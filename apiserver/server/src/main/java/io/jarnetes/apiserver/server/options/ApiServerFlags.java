@@ -48,6 +48,7 @@ public final class ApiServerFlags {
     private final Flag<List<String>> onlyPlugins = list("admission-control");
     private final Flag<List<String>> enablePlugins = list("enable-admission-plugins");
     private final Flag<List<String>> disablePlugins = list("disable-admission-plugins");
+    private final Flag<List<String>> simulatedNodes = list("simulated-nodes");
     private final Flag<String> pluginConfiguration =
             flags.string("admission-control-config-file", "", "");
     private final Flag<Integer> notReady =
@@ -195,7 +196,8 @@ public final class ApiServerFlags {
                                 : disablePlugins.get(),
                         Flag.path(pluginConfiguration),
                         notReady.get(),
-                        unreachable.get()),
+                        unreachable.get(),
+                        simulatedNodes.get()),
                 new ApiServerConfig.Network(
                         noServiceRange()
                                 ? List.of("10.0.0.0/24")

@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.reviews;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.codec.DecodeException;
 import io.jarnetes.apiserver.schema.codec.MediaType;
+import io.jarnetes.apiserver.schema.codec.RawTree;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.webhook.ServerErrors;
 import io.jarnetes.kubemodel.Trees;
@@ -16,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Calls one webhook. */
@@ -26,6 +28,9 @@ public final class HookClient {
      * objects.
      */
     private static final int MAX_ANSWER_BYTES = 256 << 20;
+
+    /** A response may have this much, and four times the size of the request. */
+    private static final int BASE_ANSWER_BYTES = 16 << 20;
 
     private static final String NO_KIND =
             "no kind %s is registered for version %s in scheme \"pkg/util/webhook/client.go:71\"";
@@ -69,7 +74,12 @@ public final class HookClient {
         try (RemoteResponse answer =
                 server.send(new RemoteRequest("POST", target, headers(), review, true), time)) {
             login.answered(answer.status());
-            byte[] body = answer.read(MAX_ANSWER_BYTES);
+            byte[] body =
+                    answer.read(
+                            (int)
+                                    Math.min(
+                                            MAX_ANSWER_BYTES,
+                                            BASE_ANSWER_BYTES + 4L * review.length));
             return read(answer, body, kind);
         } catch (IOException e) {
             throw new HookException(
@@ -92,16 +102,21 @@ public final class HookClient {
                             + (type.isEmpty() ? "application/json" : type));
         }
         ObjectNode review;
+        JsonNode sent;
         try {
             // Like upstream, read everything that doesn't begin like JSON as YAML.
             boolean json = new String(body, StandardCharsets.UTF_8).stripLeading().startsWith("{");
-            review = codec.decode(body, json ? MediaType.JSON : MediaType.YAML, kind).object();
+            MediaType type = json ? MediaType.JSON : MediaType.YAML;
+            review = codec.decode(body, type, kind).object();
+            sent = RawTree.read(body, type).tree();
         } catch (DecodeException e) {
             throw new HookException(String.valueOf(e.getMessage()), e);
         }
         GroupVersionKind found = GroupVersionKind.of(review);
         if (found.equals(kind)) {
-            return review;
+            // The codec fills in a missing apiVersion and kind.
+            return review.put("apiVersion", Trees.text(sent, "apiVersion"))
+                    .put("kind", Trees.text(sent, "kind"));
         }
         if (found.kind().equals(kind.kind()) && found.group().equals(kind.group())) {
             throw new HookException(
@@ -110,6 +125,14 @@ public final class HookClient {
         }
         throw new HookException(
                 NO_KIND.formatted(GoQuote.of(found.kind()), GoQuote.of(found.apiVersion())));
+    }
+
+    /** Checks that an answer says what it is, as those of version v1 must. */
+    public static void requireKind(ObjectNode answer, GroupVersionKind kind) throws HookException {
+        GroupVersionKind found = GroupVersionKind.of(answer);
+        if (!found.equals(kind)) {
+            throw new HookException("expected webhook response of " + kind + ", got " + found);
+        }
     }
 
     private String refusal(int code, byte[] body) {

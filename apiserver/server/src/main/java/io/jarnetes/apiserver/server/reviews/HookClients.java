@@ -2,7 +2,6 @@ package io.jarnetes.apiserver.server.reviews;
 
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
-import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.base.tls.SocketTls;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.Urls;
@@ -16,7 +15,6 @@ import java.net.URISyntaxException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -28,32 +26,25 @@ public final class HookClients implements AutoCloseable {
     private static final int MAX_CLIENTS = 200;
 
     private final Schema schema;
-    private final Listers listers;
     private final HookCredentials credentials;
-    private final RandomGenerator random;
+    private final ServiceRoutes routes;
     private final Map<String, HookClient> clients = new LinkedHashMap<>(16, 0.75f, true);
 
-    /**
-     * Clients that call webhooks without credentials.
-     *
-     * @param random chooses among the endpoints of a Service; must be safe for all threads
-     */
+    /** Clients that call webhooks without credentials. */
     @Inject
-    public HookClients(Schema schema, Listers listers, RandomGenerator random) {
-        this(schema, listers, HookCredentials.NONE, random);
+    public HookClients(Schema schema, ServiceRoutes routes) {
+        this(schema, HookCredentials.NONE, routes);
     }
 
-    private HookClients(
-            Schema schema, Listers listers, HookCredentials credentials, RandomGenerator random) {
+    private HookClients(Schema schema, HookCredentials credentials, ServiceRoutes routes) {
         this.schema = schema;
-        this.listers = listers;
         this.credentials = credentials;
-        this.random = random;
+        this.routes = routes;
     }
 
     /** Clients that call webhooks with these credentials. */
     public HookClients as(HookCredentials others) {
-        return new HookClients(schema, listers, others, random);
+        return new HookClients(schema, others, routes);
     }
 
     /**
@@ -95,7 +86,7 @@ public final class HookClients implements AutoCloseable {
                 host,
                 port,
                 Trees.text(service, "path"),
-                new ServiceRoute(listers, namespace, name, port, random));
+                routes.to(namespace, name, port));
     }
 
     private HookClient url(JsonNode config) throws IOException {

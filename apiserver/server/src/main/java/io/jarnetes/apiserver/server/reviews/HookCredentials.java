@@ -32,8 +32,8 @@ public final class HookCredentials {
      *
      * @throws IOException when it can't be read
      */
-    public static HookCredentials read(Path file) throws IOException {
-        return new HookCredentials(KubeconfigFile.read(file, Log.none()));
+    public static HookCredentials read(Path file, Log log) throws IOException {
+        return new HookCredentials(KubeconfigFile.read(file, log));
     }
 
     /**

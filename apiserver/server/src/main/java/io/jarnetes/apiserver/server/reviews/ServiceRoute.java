@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -20,8 +21,13 @@ import tools.jackson.databind.node.ObjectNode;
  * @param port the port of the Service, not of its endpoints
  * @param random chooses among the endpoints; must be safe for all threads
  */
-public record ServiceRoute(
-        Listers listers, String namespace, String name, int port, RandomGenerator random)
+record ServiceRoute(
+        Listers listers,
+        Set<String> simulatedNodes,
+        String namespace,
+        String name,
+        int port,
+        RandomGenerator random)
         implements RemoteServer.Route {
 
     private static final String SIMULATED = "simulated://";
@@ -45,16 +51,31 @@ public record ServiceRoute(
                 endpoints(slice, portName, ready);
             }
         }
+        List<Endpoint> real = callable(ready);
+        Endpoint chosen = real.get(random.nextInt(real.size()));
+        return List.of(new InetSocketAddress(InetAddress.ofLiteral(chosen.address), chosen.port));
+    }
+
+    private List<Endpoint> callable(List<Endpoint> ready) throws IOException {
         if (ready.isEmpty()) {
             throw new IOException("no endpoints available for service " + GoQuote.of(name));
         }
-        List<Endpoint> real = ready.stream().filter(each -> !simulated(each.node)).toList();
+        List<Endpoint> real =
+                ready.stream().filter(each -> !simulatedNodes.contains(each.node)).toList();
         if (real.isEmpty()) {
             throw new SimulatedServerException(
                     "the pods of service " + GoQuote.of(name) + " are simulated and run no server");
         }
-        Endpoint chosen = real.get(random.nextInt(real.size()));
-        return List.of(new InetSocketAddress(InetAddress.ofLiteral(chosen.address), chosen.port));
+        List<Endpoint> callable = real.stream().filter(each -> !madeUp(each)).toList();
+        if (callable.isEmpty()) {
+            throw new IOException(
+                    "no endpoints available for service "
+                            + GoQuote.of(name)
+                            + ": node "
+                            + GoQuote.of(real.getFirst().node)
+                            + " says that it is simulated, but --simulated-nodes doesn't name it");
+        }
+        return callable;
     }
 
     private String portName(ObjectNode service) throws IOException {
@@ -86,12 +107,14 @@ public record ServiceRoute(
         }
     }
 
-    private boolean simulated(String node) {
-        return !node.isEmpty()
-                && listers.get("", "nodes", "", node)
-                        .map(found ->
-                                Trees.text(found, "status", "nodeInfo", "containerRuntimeVersion"))
-                        .filter(runtime -> runtime.startsWith(SIMULATED))
-                        .isPresent();
+    /**
+     * Simulated nodes make up private addresses, which may be somebody else's. A node's own word is
+     * enough not to dial those, but not to skip a webhook: the call fails as any other.
+     */
+    private boolean madeUp(Endpoint endpoint) {
+        ObjectNode node = listers.get("", "nodes", "", endpoint.node).orElse(null);
+        return Trees.text(node, "status", "nodeInfo", "containerRuntimeVersion")
+                        .startsWith(SIMULATED)
+                && InetAddress.ofLiteral(endpoint.address).isSiteLocalAddress();
     }
 }

@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.admission;
 
 import io.jarnetes.kubemodel.Trees;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ public final class FakeListers implements Listers {
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
     private final Map<List<String>, ObjectNode> objects = new TreeMap<>(FakeListers::compare);
+    private final Map<List<String>, ObjectNode> late = new HashMap<>();
 
     private static int compare(List<String> a, List<String> b) {
         return a.toString().compareTo(b.toString());
@@ -36,7 +38,8 @@ public final class FakeListers implements Listers {
 
     @Override
     public Optional<ObjectNode> live(String group, String resource, String namespace, String name) {
-        return get(group, resource, namespace, name);
+        return Optional.ofNullable(late.get(List.of(group, resource, namespace, name)))
+                .or(() -> get(group, resource, namespace, name));
     }
 
     @Override
@@ -47,5 +50,16 @@ public final class FakeListers implements Listers {
                 .filter(e -> namespace.isEmpty() || e.getKey().get(2).equals(namespace))
                 .map(Map.Entry::getValue)
                 .toList();
+    }
+
+    /** Adds an object that is stored, but hasn't reached the cache yet. */
+    public void addLate(String group, String resource, String json) {
+        ObjectNode object = object(json);
+        late.put(List.of(group, resource, Trees.namespace(object), Trees.name(object)), object);
+    }
+
+    @Override
+    public void catchUp(String group, String resource, String namespace) {
+        objects.putAll(late);
     }
 }

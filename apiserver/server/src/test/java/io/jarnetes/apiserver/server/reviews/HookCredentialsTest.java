@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.reviews;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.log.Log;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ class HookCredentialsTest {
             throws IOException {
         Files.writeString(dir.resolve("token"), "from a file\n");
         Path file = Files.writeString(dir.resolve("config"), KUBECONFIG);
-        assertThat(HookCredentials.read(file).of(host, port, null).headers())
+        assertThat(HookCredentials.read(file, Log.none()).of(host, port, null).headers())
                 .containsExactly(Map.entry("Authorization", authorization));
     }
 }

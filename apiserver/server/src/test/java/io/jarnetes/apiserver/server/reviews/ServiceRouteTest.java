@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.jarnetes.apiserver.server.admission.FakeListers;
 import java.io.IOException;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,7 @@ class ServiceRouteTest {
     }
 
     private ServiceRoute route(String name, int port) {
-        return new ServiceRoute(listers, "ns", name, port, new Random(1));
+        return new ServiceRoute(listers, Set.of("node-0"), "ns", name, port, new Random(1));
     }
 
     private void slice(String endpoint) {
@@ -61,5 +62,19 @@ class ServiceRouteTest {
         assertThatThrownBy(() -> route("hook", 443).find())
                 .isInstanceOf(SimulatedServerException.class)
                 .hasMessage("the pods of service \"hook\" are simulated and run no server");
+    }
+
+    @Test
+    void aNodeCannotDeclareItselfSimulated() throws IOException {
+        listers.add(
+                "",
+                "nodes",
+                "{'metadata':{'name':'n'},'status':{'nodeInfo':{'containerRuntimeVersion':'simulated://1'}}}");
+        slice("{'addresses':['10.200.0.5'],'nodeName':'n'}");
+        assertThatThrownBy(() -> route("hook", 443).find())
+                .isExactlyInstanceOf(IOException.class)
+                .hasMessageEndingWith("--simulated-nodes doesn't name it");
+        slice("{'addresses':['127.0.0.1'],'nodeName':'n'}");
+        assertThat(route("hook", 443).find()).singleElement().hasToString("/127.0.0.1:8443");
     }
 }

@@ -149,7 +149,9 @@ public final class RequestMatcher {
 
     private static boolean matchesObject(AdmissionAttributes request, LabelSelector selector) {
         return selector.isEverything()
-                || hasLabels(request.object(), selector)
+
+                // The options of a CONNECT have no metadata, which is not the same as no labels.
+                || request.operation() != Operation.CONNECT && hasLabels(request.object(), selector)
                 || hasLabels(request.oldObject(), selector);
     }
 
@@ -186,8 +188,7 @@ public final class RequestMatcher {
         if (name.isEmpty()) {
             return Optional.empty();
         }
-        Optional<ObjectNode> cached = listers.get("", "namespaces", "", name);
-        return cached.isPresent() ? cached : listers.live("", "namespaces", "", name);
+        return listers.find("", "namespaces", "", name);
     }
 
     /** The request with its objects in the version that was matched. */

@@ -57,7 +57,7 @@ public final class AdmissionPlugins {
                     "ResourceQuota",
                     "AlwaysDeny");
 
-    /** On unless disabled; those that aren't implemented yet do nothing. */
+    /** On unless disabled; those that upstream has behind a closed feature gate do nothing. */
     private static final Set<String> DEFAULT_ON =
             Set.of(
                     "NamespaceLifecycle",
@@ -121,17 +121,11 @@ public final class AdmissionPlugins {
      *
      * @param enabled {@code --enable-admission-plugins}
      * @param disabled {@code --disable-admission-plugins}
-     * @throws IllegalArgumentException for names that upstream doesn't know, and for plugins that
-     *     are enabled but not implemented yet
+     * @throws IllegalArgumentException for names that upstream doesn't know
      */
     public AdmissionChain chain(List<String> enabled, List<String> disabled) {
         check(enabled, disabled);
-        for (String name : enabled) {
-            if (!DEFAULT_ON.contains(name) && !plugins.containsKey(name)) {
-                throw new IllegalArgumentException(
-                        "admission plugin " + name + " is not supported yet");
-            }
-        }
+
         Set<String> on = new HashSet<>(DEFAULT_ON);
         on.addAll(enabled);
         disabled.forEach(on::remove);

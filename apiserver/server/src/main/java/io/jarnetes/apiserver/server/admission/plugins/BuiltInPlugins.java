@@ -9,7 +9,7 @@ import io.jarnetes.apiserver.server.authorization.Authorizer;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** The plugins whose rules are written here; webhooks and policies bring their own. */
+/** The plugins that are on by default, except those of webhooks and policies. */
 public final class BuiltInPlugins {
 
     private BuiltInPlugins() {}
@@ -33,7 +33,6 @@ public final class BuiltInPlugins {
                 new NamespaceLifecycle(listers),
                 new LimitRanger(listers),
                 new ServiceAccountPlugin(listers, random),
-                new NodeRestriction(listers),
                 new TaintNodesByCondition(),
                 new PodSecurity(listers, podSecurity),
                 new PriorityPlugin(listers),
@@ -47,6 +46,7 @@ public final class BuiltInPlugins {
                 new CertificatePlugins.Subject(),
                 DefaultClasses.ingress(listers),
                 new PodTopologyLabels(listers),
+                new NodeDeclaredFeatureValidator(listers),
                 new PodResizeValidator(listers),
                 new ResourceQuotaPlugin(listers, quotas, limited));
     }

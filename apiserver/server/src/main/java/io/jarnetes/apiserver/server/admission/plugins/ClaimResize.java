@@ -4,8 +4,11 @@ import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.admission.Operation;
+import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.PodResources;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.objects.storage.PersistentVolumeClaim;
 import tools.jackson.databind.node.ObjectNode;
 
 /** PersistentVolumeClaimResize: a claim grows only once bound, and if its class allows it. */
@@ -41,9 +44,9 @@ final class ClaimResize implements AdmissionPlugin {
             throw Refusals.forbidden(
                     attributes, "Only bound persistent volume claims can be expanded");
         }
-        String storageClass = QuotaUsage.storageClass(claim);
+        String storageClass = storageClass(claim);
         boolean allowed =
-                storageClass.equals(QuotaUsage.storageClass(old))
+                storageClass.equals(storageClass(old))
                         && listers.get("storage.k8s.io", "storageclasses", "", storageClass)
                                 .map(found -> Trees.flag(found, "allowVolumeExpansion"))
                                 .orElse(false);
@@ -58,5 +61,9 @@ final class ClaimResize implements AdmissionPlugin {
     private static Quantity size(ObjectNode claim) {
         return PodResources.quantities(claim, "spec", "resources", "requests")
                 .getOrDefault("storage", Quantity.ZERO);
+    }
+
+    private static String storageClass(ObjectNode claim) {
+        return new PersistentVolumeClaim(KubeObject.of(claim)).className();
     }
 }

@@ -5,9 +5,13 @@ import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.errors.Aggregate;
+import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.base.TimedCache;
+import io.jarnetes.kubemodel.PodResources;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +25,13 @@ final class LimitRanger implements AdmissionPlugin {
 
     private static final String ANNOTATION = "kubernetes.io/limit-ranger";
 
+    private static final Duration TRUST_CACHE = Duration.ofSeconds(30);
+
     private final Listers listers;
+
+    /** A namespace's first pod often follows its LimitRange at once, so it waits for the cache. */
+    private final TimedCache<String, Boolean> awaited =
+            new TimedCache<>(any -> TRUST_CACHE, System::nanoTime);
 
     LimitRanger(Listers listers) {
         this.listers = listers;
@@ -40,7 +50,7 @@ final class LimitRanger implements AdmissionPlugin {
     @Override
     public void mutate(AdmissionAttributes attributes) {
         ObjectNode pod = attributes.object();
-        if (!createsPod(attributes) || pod == null) {
+        if (!sizesPod(attributes) || pod == null) {
             return;
         }
         for (ObjectNode range : ranges(attributes)) {
@@ -48,12 +58,25 @@ final class LimitRanger implements AdmissionPlugin {
         }
     }
 
-    private static boolean createsPod(AdmissionAttributes attributes) {
-        return attributes.isResource("", "pods") && attributes.operation() == Operation.CREATE;
+    private static boolean sizesPod(AdmissionAttributes attributes) {
+        return attributes.isResource(
+                "", "pods", attributes.operation() == Operation.CREATE ? "" : "resize");
     }
 
     private List<ObjectNode> ranges(AdmissionAttributes attributes) {
-        return listers.list("", "limitranges", attributes.namespace());
+        if (Trees.present(attributes.oldObject(), "metadata", "deletionTimestamp")) {
+            // A newer LimitRange must not keep finalizers from being removed.
+            return List.of();
+        }
+        String namespace = attributes.namespace();
+        awaited.get(
+                namespace,
+                ApiException.class,
+                () -> {
+                    listers.catchUp("", "limitranges", namespace);
+                    return true;
+                });
+        return listers.list("", "limitranges", namespace);
     }
 
     private static void fillIn(ObjectNode pod, ObjectNode range) {
@@ -111,7 +134,7 @@ final class LimitRanger implements AdmissionPlugin {
     public void validate(AdmissionAttributes attributes) {
         ObjectNode object = attributes.object();
         boolean claim = attributes.isResource("", "persistentvolumeclaims");
-        if (object == null || !(createsPod(attributes) || claim)) {
+        if (object == null || !(sizesPod(attributes) || claim)) {
             return;
         }
         for (ObjectNode range : ranges(attributes)) {
@@ -146,8 +169,8 @@ final class LimitRanger implements AdmissionPlugin {
             check(
                     limit,
                     type,
-                    PodResources.ofPod(pod, "requests"),
-                    PodResources.ofPod(pod, "limits"),
+                    PodResources.withoutOverhead(pod, "requests"),
+                    PodResources.withoutOverhead(pod, "limits"),
                     errors);
         }
     }

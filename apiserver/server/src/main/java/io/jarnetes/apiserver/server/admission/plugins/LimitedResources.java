@@ -7,6 +7,8 @@ import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.quota.QuotaScope;
+import io.jarnetes.kubemodel.quota.QuotaUsage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

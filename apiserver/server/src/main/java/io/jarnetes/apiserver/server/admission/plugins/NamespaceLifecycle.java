@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.admission.plugins;
 
-import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Listers;
@@ -10,9 +9,11 @@ import io.jarnetes.apiserver.server.errors.ApiStatus;
 import io.jarnetes.apiserver.server.errors.StatusCause;
 import io.jarnetes.apiserver.server.errors.StatusDetails;
 import io.jarnetes.kubemodel.Trees;
+import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -23,7 +24,13 @@ final class NamespaceLifecycle implements AdmissionPlugin {
 
     private static final Set<String> IMMORTAL = Set.of("default", "kube-system", "kube-public");
 
+    private static final Duration DISTRUST_CACHE = Duration.ofSeconds(30);
+    private static final int MAX_DELETIONS = 100;
+
+    private record Deletion(String namespace, long nanos) {}
+
     private final Listers listers;
+    private final Queue<Deletion> deletions = new ConcurrentLinkedQueue<>();
 
     NamespaceLifecycle(Listers listers) {
         this.listers = listers;
@@ -41,37 +48,45 @@ final class NamespaceLifecycle implements AdmissionPlugin {
 
     @Override
     public void mutate(AdmissionAttributes attributes) {
-        boolean namespaces = attributes.isResource("", "namespaces");
         if (attributes.operation() == Operation.DELETE) {
-            if (namespaces && IMMORTAL.contains(attributes.name())) {
-                throw ApiException.forbidden(
-                        Refusals.resource(attributes),
-                        attributes.name(),
-                        "this namespace may not be deleted");
+            if (attributes.isResource("", "namespaces")) {
+                deleting(attributes);
             }
             return;
         }
-        boolean review = attributes.resource().equals("localsubjectaccessreviews");
-        if (attributes.namespace().isEmpty()
-                || (attributes.group().isEmpty() && attributes.resource().equals("namespaces"))
-                || review) {
+        if (!attributes.inNamespace()
+                || attributes.isResource("authorization.k8s.io", "localsubjectaccessreviews")) {
             return;
         }
         String name = attributes.namespace();
-        ObjectNode namespace =
-                find(name)
-                        .orElseThrow(() ->
-                                ApiException.notFound(new GroupResource("", "namespaces"), name));
-        boolean creates =
-                attributes.operation() == Operation.CREATE && attributes.subresource().isEmpty();
-        if (creates && Trees.text(namespace, "status", "phase").equals("Terminating")) {
+        ObjectNode namespace = listers.namespace(name);
+        if (attributes.operation() == Operation.CREATE
+                && (isTerminating(namespace) || justDeleted(name))) {
             throw terminating(attributes, name);
         }
     }
 
-    private Optional<ObjectNode> find(String name) {
-        Optional<ObjectNode> cached = listers.get("", "namespaces", "", name);
-        return cached.isPresent() ? cached : listers.live("", "namespaces", "", name);
+    private void deleting(AdmissionAttributes attributes) {
+        if (IMMORTAL.contains(attributes.name())) {
+            throw Refusals.forbidden(attributes, "this namespace may not be deleted");
+        }
+        deletions.add(new Deletion(attributes.name(), System.nanoTime()));
+        if (deletions.size() > MAX_DELETIONS) {
+            deletions.poll();
+        }
+    }
+
+    /** Asks etcd about a namespace whose deletion may not have reached the cache. */
+    private boolean justDeleted(String name) {
+        deletions.removeIf(each -> System.nanoTime() - each.nanos > DISTRUST_CACHE.toNanos());
+        return deletions.stream().anyMatch(each -> each.namespace.equals(name))
+                && listers.live("", "namespaces", "", name)
+                        .map(NamespaceLifecycle::isTerminating)
+                        .orElse(true);
+    }
+
+    private static boolean isTerminating(ObjectNode namespace) {
+        return Trees.text(namespace, "status", "phase").equals("Terminating");
     }
 
     private static ApiException terminating(AdmissionAttributes attributes, String namespace) {

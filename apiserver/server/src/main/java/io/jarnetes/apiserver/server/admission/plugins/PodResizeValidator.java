@@ -8,6 +8,7 @@ import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.ApiStatus;
 import io.jarnetes.apiserver.server.errors.StatusCause;
 import io.jarnetes.apiserver.server.errors.StatusDetails;
+import io.jarnetes.kubemodel.PodResources;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
@@ -70,7 +71,7 @@ final class PodResizeValidator implements AdmissionPlugin {
     }
 
     private static String tooMuch(ObjectNode pod, ObjectNode node) {
-        Map<String, Quantity> requests = PodUsage.whole(pod, "requests");
+        Map<String, Quantity> requests = PodResources.wanted(pod, "requests");
         Map<String, Quantity> room = PodResources.quantities(node, "status", "allocatable");
         Quantity cpu = requests.getOrDefault("cpu", Quantity.ZERO);
         Quantity cpuRoom = room.getOrDefault("cpu", Quantity.ZERO);

@@ -1,14 +1,16 @@
 package io.jarnetes.apiserver.server.admission.plugins;
 
-import static io.jarnetes.apiserver.server.admission.plugins.QuotaUsage.hard;
+import static io.jarnetes.kubemodel.quota.QuotaUsage.hard;
 
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.admission.QuotaLedger;
+import io.jarnetes.kubemodel.PodResources;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.quota.QuotaUsage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +53,7 @@ final class ResourceQuotaPlugin implements AdmissionPlugin {
             return;
         }
         QuotaUsage usage = QuotaUsage.of(attributes.groupResource());
-        if (!usage.handles(attributes)) {
+        if (!usage.chargedAt(attributes.subresource(), object, attributes.oldObject())) {
             return;
         }
         List<ObjectNode> quotas = listers.list("", "resourcequotas", attributes.namespace());
@@ -94,6 +96,7 @@ final class ResourceQuotaPlugin implements AdmissionPlugin {
                             + ", resources: "
                             + String.join(",", counted));
         }
+        refuseNegative(attributes, usage.of(object));
         if (attributes.dryRun()) {
             charged(attributes, usage, quota.deepCopy(), object);
         } else if (!delta(attributes, usage, quota, object).isEmpty()) {
@@ -101,6 +104,16 @@ final class ResourceQuotaPlugin implements AdmissionPlugin {
                     attributes.namespace(),
                     Trees.name(quota),
                     now -> charged(attributes, usage, now, object));
+        }
+    }
+
+    private static void refuseNegative(
+            AdmissionAttributes attributes, Map<String, Quantity> usage) {
+        usage.values().removeIf(amount -> amount.value().signum() >= 0);
+        if (!usage.isEmpty()) {
+            throw Refusals.forbidden(
+                    attributes,
+                    "quota usage is negative for resource(s): " + String.join(",", usage.keySet()));
         }
     }
 
@@ -122,13 +135,14 @@ final class ResourceQuotaPlugin implements AdmissionPlugin {
         Set<String> exceeded = new TreeSet<>();
         ObjectNode status = Trees.child(Trees.child(quota, "status"), "used");
         requested.forEach((name, more) -> {
-            Quantity sum = PodResources.plus(used.getOrDefault(name, Quantity.ZERO), more);
+            Quantity sum = used.getOrDefault(name, Quantity.ZERO).plus(more);
             if (sum.compareTo(hard.getOrDefault(name, sum)) > 0) {
                 exceeded.add(name);
             }
             status.put(name, sum.toString());
         });
-        if (!exceeded.isEmpty()) {
+        // A status reports what has happened already, so it is charged but never refused.
+        if (!exceeded.isEmpty() && !attributes.subresource().equals("status")) {
             throw Refusals.forbidden(
                     attributes,
                     "exceeded quota: "

@@ -4,8 +4,9 @@ import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.admission.Operation;
+import io.jarnetes.kubemodel.Quantity;
+import io.jarnetes.kubemodel.Toleration;
 import io.jarnetes.kubemodel.Trees;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -38,31 +39,57 @@ final class RuntimeClassPlugin implements AdmissionPlugin {
         ObjectNode spec = Trees.child(pod, "spec");
         ObjectNode runtime = runtimeClass(attributes, spec);
         JsonNode fixed = Trees.find(runtime, "overhead", "podFixed");
-        JsonNode own = Trees.find(spec, "overhead");
-        if (fixed == null) {
-            if (own != null && !own.isEmpty()) {
-                throw Refusals.forbidden(
-                        attributes,
-                        "pod rejected: Pod Overhead set without corresponding RuntimeClass defined"
-                                + " Overhead");
+        if (fixed != null) {
+            if (!spec.path("overhead").isEmpty()) {
+                requireOverhead(attributes, spec, fixed);
             }
-        } else if (own != null && !own.isEmpty() && !own.equals(fixed)) {
-            throw Refusals.forbidden(
-                    attributes,
-                    "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead");
-        } else {
             spec.set("overhead", fixed.deepCopy());
         }
         schedule(attributes, spec, Trees.find(runtime, "scheduling"));
     }
 
-    private @Nullable ObjectNode runtimeClass(AdmissionAttributes attributes, ObjectNode spec) {
+    @Override
+    public void validate(AdmissionAttributes attributes) {
+        attributes
+                .pod()
+                .ifPresent(pod -> {
+                    JsonNode spec = pod.path("spec");
+                    JsonNode overhead = Trees.find(runtimeClass(attributes, spec), "overhead");
+                    if (overhead != null) {
+                        requireOverhead(attributes, spec, overhead.path("podFixed"));
+                    } else if (!spec.path("overhead").isEmpty()) {
+                        throw Refusals.forbidden(
+                                attributes,
+                                "pod rejected: Pod Overhead set without corresponding RuntimeClass"
+                                        + " defined Overhead");
+                    }
+                });
+    }
+
+    private static void requireOverhead(
+            AdmissionAttributes attributes, JsonNode spec, JsonNode fixed) {
+        JsonNode own = spec.path("overhead");
+        boolean same =
+                own.size() == fixed.size()
+                        && fixed.propertyNames().stream()
+                                .allMatch(name ->
+                                        own.has(name)
+                                                && Quantity.at(own, name)
+                                                                .compareTo(Quantity.at(fixed, name))
+                                                        == 0);
+        if (!same) {
+            throw Refusals.forbidden(
+                    attributes,
+                    "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead");
+        }
+    }
+
+    private @Nullable ObjectNode runtimeClass(AdmissionAttributes attributes, JsonNode spec) {
         String name = Trees.text(spec, "runtimeClassName");
         if (name.isEmpty()) {
             return null;
         }
-        return listers.get("node.k8s.io", "runtimeclasses", "", name)
-                .or(() -> listers.live("node.k8s.io", "runtimeclasses", "", name))
+        return listers.find("node.k8s.io", "runtimeclasses", "", name)
                 .orElseThrow(() ->
                         Refusals.forbidden(
                                 attributes,
@@ -77,7 +104,7 @@ final class RuntimeClassPlugin implements AdmissionPlugin {
         Trees.map(scheduling, "nodeSelector")
                 .forEach((key, value) -> {
                     String own = Trees.text(spec, "nodeSelector", key);
-                    if (!own.isEmpty() && !own.equals(value)) {
+                    if (spec.path("nodeSelector").has(key) && !own.equals(value)) {
                         throw Refusals.forbidden(
                                 attributes,
                                 "conflict: runtimeClass.scheduling.nodeSelector["
@@ -91,11 +118,6 @@ final class RuntimeClassPlugin implements AdmissionPlugin {
                     }
                     Trees.child(spec, "nodeSelector").put(key, value);
                 });
-        List<JsonNode> present = Trees.items(spec, "tolerations");
-        for (JsonNode toleration : Trees.items(scheduling, "tolerations")) {
-            if (!present.contains(toleration)) {
-                Trees.children(spec, "tolerations").add(toleration.deepCopy());
-            }
-        }
+        Toleration.merge(spec, Trees.items(scheduling, "tolerations"));
     }
 }

@@ -7,83 +7,60 @@ import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/** Secrets that a pod's spec names, and what an account or a mirror pod may not name. */
+/** Limits a pod to the Secrets that its service account lists. */
 final class SecretReferences {
 
-    /** Fields of volumes and containers that name one. */
-    private static final List<String> BY_NAME =
-            List.of("secret", "secretRef", "secretKeyRef", "nodePublishSecretRef");
-
     private SecretReferences() {}
-
-    /** Why a mirror pod is refused; empty if it isn't. */
-    static Optional<String> refusedToMirrors(JsonNode spec) {
-        boolean any =
-                !Trees.items(spec, "imagePullSecrets").isEmpty()
-                        || List.of("initContainers", "containers", "ephemeralContainers", "volumes")
-                                .stream()
-                                .flatMap(list -> Trees.items(spec, list).stream())
-                                .anyMatch(SecretReferences::named);
-        if (any) {
-            return Optional.of("a mirror pod may not reference secrets");
-        }
-        boolean token =
-                Trees.items(spec, "volumes").stream()
-                        .flatMap(volume -> Trees.items(volume, "projected", "sources").stream())
-                        .anyMatch(source -> source.has("serviceAccountToken"));
-        return token
-                ? Optional.of("a mirror pod may not use ServiceAccountToken volume projections")
-                : Optional.empty();
-    }
-
-    private static boolean named(JsonNode node) {
-        boolean here =
-                BY_NAME.stream().anyMatch(node::has)
-                        || !Trees.text(node, "azureFile", "secretName").isEmpty();
-        return here || node.valueStream().anyMatch(SecretReferences::named);
-    }
 
     /** Why an account that lists its secrets may not use those in the spec; empty if it may. */
     static Optional<String> refusedTo(JsonNode account, JsonNode spec) {
         Set<String> own = names(account, "secrets");
-        String unless =
-                " is not allowed because service account "
-                        + Trees.name(account)
-                        + " does not reference that ";
-        for (JsonNode volume : Trees.items(spec, "volumes")) {
-            String secret = Trees.text(volume, "secret", "secretName");
-            if (volume.has("secret") && !own.contains(secret)) {
-                return Optional.of("volume with " + quoted(secret) + unless + "secret");
-            }
-        }
-        for (String[] list :
-                new String[][] {
-                    {"initContainers", "init container "}, {"containers", "container "}
-                }) {
-            for (JsonNode container : Trees.items(spec, list[0])) {
-                Optional<String> refused = inContainer(container, own);
-                if (refused.isPresent()) {
-                    String who = list[1] + Trees.text(container, "name");
-                    return Optional.of(who + refused.get() + unless + "secret");
-                }
-            }
-        }
-        Set<String> pull = names(account, "imagePullSecrets");
+        return Trees.items(spec, "volumes").stream()
+                .filter(volume -> volume.has("secret"))
+                .map(volume -> Trees.text(volume, "secret", "secretName"))
+                .filter(secret -> !own.contains(secret))
+                .findFirst()
+                .map(secret -> "volume with " + quoted(secret))
+                .or(() -> inContainers("init container ", spec.path("initContainers"), own))
+                .or(() -> inContainers("container ", spec.path("containers"), own))
+                .map(what -> refusal(what, account, "secret"))
+                .or(() -> inPullSecrets(account, spec));
+    }
+
+    /** The same for the ephemeral containers. */
+    static Optional<String> refusedToDebuggers(JsonNode account, JsonNode spec) {
+        Set<String> own = names(account, "secrets");
+        return inContainers("ephemeral container ", spec.path("ephemeralContainers"), own)
+                .map(what -> refusal(what, account, "secret"));
+    }
+
+    private static String refusal(String what, JsonNode account, String kind) {
+        return "%s is not allowed because service account %s does not reference that %s"
+                .formatted(what, Trees.name(account), kind);
+    }
+
+    private static Optional<String> inPullSecrets(JsonNode account, JsonNode spec) {
+        Set<String> own = names(account, "imagePullSecrets");
         List<JsonNode> pulled = Trees.items(spec, "imagePullSecrets");
         for (int i = 0; i < pulled.size(); i++) {
             String name = Trees.text(pulled.get(i), "name");
-            if (!pull.contains(name)) {
-                return Optional.of(
-                        "imagePullSecrets["
-                                + i
-                                + "].name=\""
-                                + name
-                                + "\""
-                                + unless
-                                + "imagePullSecret");
+            if (!own.contains(name)) {
+                String what = "imagePullSecrets[%d].name=\"%s\"".formatted(i, name);
+                return Optional.of(refusal(what, account, "imagePullSecret"));
             }
         }
         return Optional.empty();
+    }
+
+    private static Optional<String> inContainers(
+            String word, JsonNode containers, Set<String> own) {
+        return containers
+                .valueStream()
+                .flatMap(each ->
+                        inContainer(each, own)
+                                .map(what -> word + Trees.text(each, "name") + what)
+                                .stream())
+                .findFirst();
     }
 
     private static Optional<String> inContainer(JsonNode container, Set<String> own) {

@@ -4,7 +4,9 @@ import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.admission.Operation;
+import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoStrconv;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -20,7 +22,7 @@ final class ServiceAccountPlugin implements AdmissionPlugin {
 
     private static final String MOUNT_PATH = "/var/run/secrets/kubernetes.io/serviceaccount";
     private static final String VOLUME_PREFIX = "kube-api-access-";
-    private static final String MIRROR = "kubernetes.io/config.mirror";
+
     private static final String ENFORCE = "kubernetes.io/enforce-mountable-secrets";
     private static final String NAME_LETTERS = "bcdfghjklmnpqrstvwxz2456789";
     private static final int NAME_LENGTH = 5;
@@ -49,16 +51,16 @@ final class ServiceAccountPlugin implements AdmissionPlugin {
 
     @Override
     public boolean handles(Operation operation) {
-        return operation == Operation.CREATE;
+        return operation == Operation.CREATE || operation == Operation.UPDATE;
     }
 
     @Override
     public void mutate(AdmissionAttributes attributes) {
         ObjectNode pod = attributes.object();
-        if (!attributes.isResource("", "pods") || pod == null) {
+        if (!createsPod(attributes) || pod == null) {
             return;
         }
-        if (mirror(pod)) {
+        if (PodReferences.isMirror(pod)) {
             validate(attributes);
             return;
         }
@@ -76,39 +78,45 @@ final class ServiceAccountPlugin implements AdmissionPlugin {
             ArrayNode secrets = spec.putArray("imagePullSecrets");
             pullSecrets.forEach(s -> secrets.addObject().put("name", Trees.text(s, "name")));
         }
+        validate(attributes);
     }
 
     @Override
     public void validate(AdmissionAttributes attributes) {
         ObjectNode pod = attributes.object();
-        if (!attributes.isResource("", "pods") || pod == null) {
+        boolean debugs = attributes.isResource("", "pods", "ephemeralcontainers");
+        if (pod == null || !debugs && !createsPod(attributes)) {
             return;
         }
-        String name = Trees.text(pod, "spec", "serviceAccountName");
-        if (mirror(pod)) {
-            if (!name.isEmpty()) {
-                throw Refusals.forbidden(
-                        attributes, "a mirror pod may not reference service accounts");
-            }
-            refuse(attributes, SecretReferences.refusedToMirrors(pod.path("spec")));
+        JsonNode spec = pod.path("spec");
+        if (!debugs && PodReferences.isMirror(pod)) {
+            refuse(attributes, PodReferences.refusedToMirrors(spec));
             return;
         }
+        String name = Trees.text(spec, "serviceAccountName");
         if (name.isEmpty()) {
             throw Refusals.forbidden(
                     attributes,
-                    "no service account specified for pod "
-                            + attributes.namespace()
-                            + "/"
-                            + Trees.name(pod));
+                    "no service account specified for pod %s/%s"
+                            .formatted(attributes.namespace(), Trees.name(pod)));
         }
         ObjectNode account = account(attributes, name);
-        if (Boolean.parseBoolean(Trees.text(account, "metadata", "annotations", ENFORCE))) {
-            refuse(attributes, SecretReferences.refusedTo(account, pod.path("spec")));
+        if (!GoStrconv.isTrue(Trees.text(account, "metadata", "annotations", ENFORCE))) {
+            return;
+        }
+        if (debugs) {
+            // Upstream gives this refusal no reason, so its status is 500.
+            SecretReferences.refusedToDebuggers(account, spec)
+                    .ifPresent(why -> {
+                        throw ApiException.unclassified(why);
+                    });
+        } else {
+            refuse(attributes, SecretReferences.refusedTo(account, spec));
         }
     }
 
-    private static boolean mirror(ObjectNode pod) {
-        return !Trees.text(pod, "metadata", "annotations", MIRROR).isEmpty();
+    private static boolean createsPod(AdmissionAttributes attributes) {
+        return attributes.operation() == Operation.CREATE && attributes.isResource("", "pods");
     }
 
     private ObjectNode account(AdmissionAttributes attributes, String name) {
@@ -118,10 +126,7 @@ final class ServiceAccountPlugin implements AdmissionPlugin {
                 break;
             }
             Optional<ObjectNode> found =
-                    listers.get("", "serviceaccounts", attributes.namespace(), name);
-            if (found.isEmpty()) {
-                found = listers.live("", "serviceaccounts", attributes.namespace(), name);
-            }
+                    listers.find("", "serviceaccounts", attributes.namespace(), name);
             if (found.isPresent()) {
                 return found.get();
             }
@@ -157,7 +162,6 @@ final class ServiceAccountPlugin implements AdmissionPlugin {
     private void mount(ObjectNode spec) {
         String volume =
                 Trees.items(spec, "volumes").stream()
-                        .filter(v -> v.has("projected"))
                         .map(v -> Trees.text(v, "name"))
                         .filter(name -> name.startsWith(VOLUME_PREFIX))
                         .findFirst()

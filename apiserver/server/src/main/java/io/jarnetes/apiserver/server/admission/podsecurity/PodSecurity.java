@@ -6,11 +6,11 @@ import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.admission.podsecurity.Standard.Level;
+import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -169,6 +169,12 @@ public final class PodSecurity implements AdmissionPlugin {
 
     private static void audit(
             AdmissionAttributes attributes, JsonNode pod, NamespacePolicy policy) {
+        if (!policy.errors().isEmpty()) {
+            annotate(
+                    attributes,
+                    "error",
+                    "Failed to parse policy: " + Aggregate.text(policy.errors()));
+        }
         String complaint = complaint(policy.audit(), pod);
         if (complaint != null) {
             annotate(attributes, "audit-violations", complaint);
@@ -201,9 +207,8 @@ public final class PodSecurity implements AdmissionPlugin {
     }
 
     private NamespacePolicy policy(String namespace) {
-        Optional<ObjectNode> found = listers.get("", "namespaces", "", namespace);
         ObjectNode object =
-                found.or(() -> listers.live("", "namespaces", "", namespace))
+                listers.find("", "namespaces", "", namespace)
                         .orElseThrow(() ->
                                 ApiException.internalError(
                                         "failed to lookup namespace \"" + namespace + "\""));

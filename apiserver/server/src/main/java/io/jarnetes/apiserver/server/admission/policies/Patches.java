@@ -1,7 +1,9 @@
 package io.jarnetes.apiserver.server.admission.policies;
 
 import io.jarnetes.apiserver.schema.GroupVersionKind;
+import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.schema.codec.DecodeException;
+import io.jarnetes.apiserver.schema.codec.Decoded;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.schema.defaults.Defaulting;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
@@ -94,7 +96,19 @@ public record Patches(TreeCodec codec, Defaulting defaulting, Overlay overlay) {
             throw ApiException.internalError("the patch doesn't result in an object");
         }
         try {
-            ObjectNode result = codec.decode(tree, GroupVersionKind.of(before)).object();
+            GroupVersionKind kind = GroupVersionKind.of(before);
+            Decoded decoded = codec.decode(tree, kind);
+            // A misspelt field must not make a policy do nothing. Custom resources are only pruned.
+            if (!decoded.strictErrors().isEmpty()
+                    && ResourceTable.known().has(kind.groupVersion())) {
+                throw ApiException.internalError(
+                        "strict decoding error: " + String.join(", ", decoded.strictErrors()));
+            }
+            ObjectNode result = decoded.object();
+            if (!GroupVersionKind.of(result).equals(kind)) {
+                throw ApiException.internalError(
+                        "the patch changes the object's apiVersion or kind");
+            }
             defaulting.apply(result);
             return result;
         } catch (DecodeException e) {

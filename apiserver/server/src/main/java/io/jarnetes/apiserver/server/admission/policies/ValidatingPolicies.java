@@ -5,10 +5,12 @@ import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Catalog;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.admission.matching.RequestMatcher;
+import io.jarnetes.apiserver.server.admission.matching.VersionedRequest;
 import io.jarnetes.apiserver.server.admission.policies.Invocations.Invocation;
 import io.jarnetes.apiserver.server.admission.policies.Validations.Complaint;
 import io.jarnetes.apiserver.server.admission.policies.Validations.Outcome;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
+import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -106,12 +108,22 @@ final class ValidatingPolicies implements AdmissionPlugin {
         @Override
         public void found(Invocation invocation) {
             Binding binding = invocation.binding();
+            VersionedRequest request;
+            try {
+                request = matcher.versioned(attributes, invocation.match());
+            } catch (ApiException e) {
+                misconfigured(
+                        binding.name(),
+                        "failed to configure binding: failed to convert object version: "
+                                + e.getMessage());
+                return;
+            }
             Outcome outcome =
                     prepared.compiled()
                             .evaluate(
                                     new Evaluation(
                                             policy.language(),
-                                            matcher.versioned(attributes, invocation.match()),
+                                            request,
                                             authorizer,
                                             Evaluation.namespace(matcher, attributes),
                                             invocation.params()));

@@ -8,6 +8,7 @@ import io.jarnetes.apiserver.server.cel.program.Variables;
 import io.jarnetes.apiserver.server.cel.values.Null;
 import io.jarnetes.apiserver.server.cel.values.Types;
 import io.jarnetes.kubemodel.Trees;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -132,7 +133,9 @@ final class Validations {
             }
         }
         made = made.strip();
-        if (!made.isEmpty() && made.length() <= MAX_MESSAGE_BYTES && !made.contains("\n")) {
+        if (!made.isEmpty()
+                && made.getBytes(StandardCharsets.UTF_8).length <= MAX_MESSAGE_BYTES
+                && !made.contains("\n")) {
             return made;
         }
         return validation.message().isEmpty()

@@ -5,6 +5,7 @@ import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.admission.matching.VersionedRequest;
+import io.jarnetes.apiserver.server.reviews.HookClient;
 import io.jarnetes.apiserver.server.reviews.HookException;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
@@ -106,6 +107,7 @@ record Review(GroupVersionKind kind, String uid, byte[] body) {
                             + ", got "
                             + GoQuote.of(Trees.text(response, "uid")));
         }
+        HookClient.requireKind(answer, kind);
         boolean patch = !Trees.text(response, "patch").isEmpty();
         boolean type = response.hasNonNull("patchType");
         if (!mutating && (patch || type)) {

@@ -34,8 +34,7 @@ record WebhookCall(HookClients clients, TreeCodec codec) {
         }
         ObjectNode response = response(webhook, request, mutating);
         Trees.map(response, "auditAnnotations")
-                .forEach((key, value) ->
-                        attributes.annotations().accept(webhook.name() + "/" + key, value));
+                .forEach((key, value) -> attributes.annotate(webhook.name(), key, value));
         Trees.texts(response, "warnings").forEach(attributes.warnings());
         if (!Trees.flag(response, "allowed")) {
             throw Denial.of(webhook.name(), response);

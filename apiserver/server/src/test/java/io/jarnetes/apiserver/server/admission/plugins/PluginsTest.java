@@ -6,17 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.FakeListers;
 import io.jarnetes.apiserver.server.admission.Operation;
-import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
 class PluginsTest {
-
-    private static final UserInfo NODE =
-            new UserInfo("system:node:n1", List.of(UserInfo.GROUP_NODES));
 
     private final SmallCluster cluster = new SmallCluster();
 
@@ -233,35 +231,10 @@ class PluginsTest {
     }
 
     @Test
-    void aNodeCanWriteOnlyItself() {
-        ObjectNode other = FakeListers.object("{'metadata':{'name':'n2'}}");
-        AdmissionAttributes foreign =
-                cluster.attributes(Operation.CREATE, "nodes", "", "n2", other, null, NODE);
-        assertThatThrownBy(() -> cluster.chain.mutate(foreign))
-                .hasMessage(
-                        "nodes \"n2\" is forbidden: node \"n1\" is not allowed to modify node"
-                                + " \"n2\"");
-        ObjectNode before =
-                FakeListers.object(
-                        "{'metadata':{'name':'n1','labels':{'kubernetes.io/os':'linux'}}}");
-        ObjectNode after =
-                FakeListers.object(
-                        "{'metadata':{'name':'n1','labels':{'node-restriction.kubernetes.io/a':'b',"
-                                + "'x':'y'}}}");
-        AdmissionAttributes relabel =
-                cluster.attributes(Operation.UPDATE, "nodes", "", "n1", after, before, NODE);
-        assertThatThrownBy(() -> cluster.chain.mutate(relabel))
-                .hasMessage(
-                        "nodes \"n1\" is forbidden: is not allowed to modify labels:"
-                                + " node-restriction.kubernetes.io/a");
-    }
-
-    @Test
     void namesOfPluginsAreChecked() {
         assertThatThrownBy(() -> cluster.plugins.chain(List.of("Nope"), List.of()))
                 .hasMessage("enable-admission-plugins plugin \"Nope\" is unknown");
-        assertThatThrownBy(() -> cluster.plugins.chain(List.of("EventRateLimit"), List.of()))
-                .hasMessage("admission plugin EventRateLimit is not supported yet");
+
         assertThat(cluster.plugins.chain(List.of(), List.of("ServiceAccount")).names())
                 .doesNotContain("ServiceAccount")
                 .startsWith("NamespaceLifecycle");
@@ -298,5 +271,94 @@ class PluginsTest {
                 .hasMessageContaining(
                         "only dynamically provisioned pvc can be resized and the storageclass that"
                                 + " provisions the pvc must support resize");
+    }
+
+    @Test
+    void aDeletedNamespaceIsClosedBeforeTheCacheKnows() {
+        cluster.chain.mutate(
+                cluster.attributes(
+                        Operation.DELETE, "namespaces", "", "ns", null, null, SmallCluster.ADMIN));
+        cluster.listers.addLate(
+                "", "namespaces", "{'metadata':{'name':'ns'},'status':{'phase':'Terminating'}}");
+        assertThatThrownBy(() -> cluster.create("secrets", "ns", "{'metadata':{'name':'s'}}"))
+                .hasMessageEndingWith("because it is being terminated");
+    }
+
+    @Test
+    void aNewLimitRangeAppliesBeforeTheCacheKnows() {
+        cluster.listers.addLate(
+                "",
+                "limitranges",
+                "{'metadata':{'name':'l','namespace':'ns'},"
+                        + "'spec':{'limits':[{'type':'Pod','max':{'cpu':'1'}}]}}");
+        assertThatThrownBy(() -> cluster.create("pods", "ns", SmallCluster.pod("p", "")))
+                .hasMessageEndingWith("maximum cpu usage per Pod is 1.  No limit is specified");
+    }
+
+    /** A webhook that is called again has the last word in the mutating half. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {} | no service account specified for pod ns/p
+                    {'serviceAccountName':'default','runtimeClassName':'vm'} | RuntimeClass's defined Overhead
+                    """)
+    void theFinalPodIsCheckedAgain(String spec, String refusal) {
+        cluster.listers.add(
+                "node.k8s.io",
+                "runtimeclasses",
+                "{'metadata':{'name':'vm'},'overhead':{'podFixed':{'cpu':'1'}}}");
+        ObjectNode pod = FakeListers.object("{'metadata':{'name':'p'},'spec':" + spec + "}");
+        AdmissionAttributes create =
+                cluster.attributes(
+                        Operation.CREATE, "pods", "ns", "p", pod, null, SmallCluster.ADMIN);
+        assertThatThrownBy(() -> cluster.chain.validate(create)).hasMessageEndingWith(refusal);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    'resources':{'limits':{'cpu':'%d'}} | InPlacePodLevelResourcesVerticalScaling
+                    'initContainers':[{'resources':{'limits':{'cpu':'%d'}}}] | InPlacePodVerticalScalingInitContainers
+                    """)
+    void aResizeNeedsTheFeatureOnTheNode(String spec, String feature) {
+        String pod = "{'metadata':{'name':'p'},'spec':{'nodeName':'n'," + spec + "}}";
+        Runnable resize = () -> cluster.update("pods/resize", pod.formatted(1), pod.formatted(2));
+        assertThatThrownBy(resize::run).hasMessageEndingWith("node \"n\" not found");
+        cluster.listers.add("", "nodes", "{'metadata':{'name':'n'}}");
+        assertThatThrownBy(resize::run)
+                .hasMessageEndingWith(
+                        "requires features " + feature + " which are not available on node \"n\"");
+        cluster.listers.add(
+                "",
+                "nodes",
+                "{'metadata':{'name':'n'},'status':{'declaredFeatures':['" + feature + "']}}");
+        resize.run();
+    }
+
+    @Test
+    void aResizeNeedsALinuxNode() {
+        String pod = "{'metadata':{'name':'p','generation':%d},'spec':{'nodeName':'n'}}";
+        Runnable resize = () -> cluster.update("pods/resize", pod.formatted(1), pod.formatted(2));
+        assertThatThrownBy(resize::run).hasMessageEndingWith("node \"n\" not found");
+        cluster.listers.add(
+                "", "nodes", "{'metadata':{'name':'n','labels':{'kubernetes.io/os':'windows'}}}");
+        assertThatThrownBy(resize::run).hasMessageContaining("only supported on linux nodes");
+    }
+
+    @Test
+    void negativeUsageIsRefused() {
+        cluster.listers.add(
+                "",
+                "resourcequotas",
+                "{'metadata':{'name':'q','namespace':'ns'},"
+                        + "'status':{'hard':{'cpu':'1'},'used':{'cpu':'1'}}}");
+        String pod = SmallCluster.pod("p", ",'resources':{'requests':{'cpu':'-1'}}");
+        assertThatThrownBy(() -> cluster.create("pods", "ns", pod))
+                .hasMessageEndingWith("quota usage is negative for resource(s): cpu,requests.cpu");
     }
 }

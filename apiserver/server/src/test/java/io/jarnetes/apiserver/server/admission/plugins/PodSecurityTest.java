@@ -100,4 +100,13 @@ class PodSecurityTest {
                                 + " metadata.labels[pod-security.kubernetes.io/enforce-version]:"
                                 + " Invalid value: \"v9\": must be \"latest\" or \"v1.x\"");
     }
+
+    @Test
+    void anUnreadableLevelCountsAsRestricted() {
+        secure("'pod-security.kubernetes.io/enforce':'odd'");
+        assertThatThrownBy(() -> cluster.create("pods", "ns", SmallCluster.pod("p", "")))
+                .hasMessageContaining("restricted:latest");
+        assertThat(cluster.annotations.get("pod-security.kubernetes.io/error"))
+                .startsWith("Failed to parse policy: metadata.labels[");
+    }
 }

@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** All plugins, on a cluster with two namespaces. */
+/** The default plugins, on a cluster with two namespaces. */
 final class SmallCluster {
 
     static final UserInfo ADMIN = new UserInfo("admin", List.of());
@@ -36,7 +36,7 @@ final class SmallCluster {
                             300,
                             PodSecurityConfig.NONE,
                             LimitedResources.NONE));
-    final AdmissionChain chain = plugins.chain(List.of("NodeRestriction"), List.of());
+    final AdmissionChain chain = plugins.chain(List.of(), List.of());
 
     SmallCluster() {
         listers.add("", "namespaces", "{'metadata':{'name':'ns'},'status':{'phase':'Active'}}");

@@ -1,4 +1,4 @@
-package io.jarnetes.apiserver.server.admission.plugins;
+package io.jarnetes.apiserver.server.admission.nodes;
 
 import java.util.Set;
 

@@ -1,4 +1,4 @@
-package io.jarnetes.apiserver.server.admission.plugins;
+package io.jarnetes.kubemodel.quota;
 
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
@@ -7,9 +7,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A condition on the objects that a quota counts: a ScopedResourceSelectorRequirement. */
-record QuotaScope(String name, String operator, List<String> values) {
+public record QuotaScope(String name, String operator, List<String> values) {
 
-    static QuotaScope of(JsonNode requirement) {
+    public static QuotaScope of(JsonNode requirement) {
         return new QuotaScope(
                 Trees.text(requirement, "scopeName"),
                 Trees.text(requirement, "operator"),
@@ -17,7 +17,7 @@ record QuotaScope(String name, String operator, List<String> values) {
     }
 
     /** The scopes of a quota, from its list of scopes and from its selector. */
-    static List<QuotaScope> all(ObjectNode quota) {
+    public static List<QuotaScope> all(ObjectNode quota) {
         return Stream.concat(
                         Trees.texts(quota, "spec", "scopes").stream()
                                 .map(name -> new QuotaScope(name, "Exists", List.of())),

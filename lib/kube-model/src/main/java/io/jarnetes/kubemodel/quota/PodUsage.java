@@ -1,9 +1,11 @@
-package io.jarnetes.apiserver.server.admission.plugins;
+package io.jarnetes.kubemodel.quota;
 
-import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
-import io.jarnetes.apiserver.server.admission.Operation;
+import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.PodResources;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,13 +46,10 @@ final class PodUsage extends QuotaUsage {
 
     /** A resize changes what a pod requests, and a new deadline can change its scope. */
     @Override
-    boolean handles(AdmissionAttributes attributes) {
-        boolean update = attributes.operation() == Operation.UPDATE;
-        return switch (attributes.subresource()) {
-            case "" ->
-                    !update
-                            || terminating(attributes.object())
-                                    != terminating(attributes.oldObject());
+    public boolean chargedAt(String subresource, ObjectNode object, @Nullable ObjectNode old) {
+        boolean update = old != null;
+        return switch (subresource) {
+            case "" -> !update || terminating(object) != terminating(old);
             case "resize" -> update;
             default -> false;
         };
@@ -75,12 +74,12 @@ final class PodUsage extends QuotaUsage {
     }
 
     private static boolean extended(String resource) {
-        return resource.contains("/") && !resource.contains("kubernetes.io/");
+        return PodResources.extended(resource) || resource.startsWith(DeviceUsage.AS_RESOURCE);
     }
 
     @Override
-    String missing(Set<String> counted, ObjectNode pod) {
-        if (Trees.find(pod, "spec", "resources") != null) {
+    public String missing(Set<String> counted, ObjectNode pod) {
+        if (PodResources.hasOwn(pod)) {
             return "";
         }
         Map<String, Set<String>> missing = new TreeMap<>();
@@ -104,27 +103,27 @@ final class PodUsage extends QuotaUsage {
     }
 
     @Override
-    Map<String, Quantity> of(ObjectNode pod) {
+    public Map<String, Quantity> of(ObjectNode pod) {
         String phase = Trees.text(pod, "status", "phase");
         if (phase.equals("Succeeded") || phase.equals("Failed")) {
             return new TreeMap<>(Map.of("count/pods", ONE));
         }
         Map<String, Quantity> used = super.of(pod);
-        used.putAll(used(whole(pod, "requests"), whole(pod, "limits")));
+        used.putAll(used(PodResources.held(pod, "requests"), PodResources.held(pod, "limits")));
         return used;
     }
 
-    /** What the containers need together, unless the pod itself says what it needs. */
-    static Map<String, Quantity> whole(ObjectNode pod, String kind) {
-        Map<String, Quantity> sum = PodResources.ofPod(pod, kind);
-        Map<String, Quantity> overhead = PodResources.quantities(pod, "spec", "overhead");
-        PodResources.quantities(pod, "spec", "resources", kind)
-                .forEach((name, own) ->
-                        sum.put(
-                                name,
-                                PodResources.plus(
-                                        own, overhead.getOrDefault(name, Quantity.ZERO))));
-        return sum;
+    /** A pod that outlives its grace period, as on a lost node, must not block its successor. */
+    @Override
+    public Map<String, Quantity> at(Instant now, ObjectNode object) {
+        KubeObject pod = KubeObject.of(object);
+        Long grace = pod.deletionGracePeriodSeconds();
+        boolean overdue =
+                grace != null
+                        && pod.deletionTimestamp()
+                                .filter(end -> Duration.between(end, now).toSeconds() > grace)
+                                .isPresent();
+        return overdue ? Map.of("count/pods", ONE) : of(object);
     }
 
     /** Requests and limits by the names that quotas have for them. */
@@ -148,7 +147,7 @@ final class PodUsage extends QuotaUsage {
     }
 
     @Override
-    boolean inScope(QuotaScope scope, ObjectNode pod) {
+    public boolean inScope(QuotaScope scope, ObjectNode pod) {
         boolean bestEffort = Trees.text(pod, "status", "qosClass").equals("BestEffort");
         return switch (scope.name()) {
             case "Terminating" -> terminating(pod);
