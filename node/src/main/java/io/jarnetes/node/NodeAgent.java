@@ -13,6 +13,7 @@ import io.jarnetes.kubeclient.http.ClientLoop;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.parts.Container;
 import io.jarnetes.node.SimulatedNodesConfig.SimulatedNode;
@@ -46,6 +47,8 @@ final class NodeAgent implements AutoCloseable {
     private final NodeAddresses addresses;
     private final NodeStatus nodeStatus;
     private final Informer pods;
+    private final PodAdmission admission;
+    private final PodEvents podEvents;
     private final ReconcileLoop<String> loop;
 
     /**
@@ -93,6 +96,8 @@ final class NodeAgent implements AutoCloseable {
                         "fieldSelector=spec.nodeName%3D" + node.name(),
                         log,
                         supervisor);
+        this.admission = new PodAdmission(pods, () -> new Node(nodeStatus.read()));
+        this.podEvents = new PodEvents(events);
         this.loop =
                 new ReconcileLoop<>(
                         "pods-" + node.name(), POD_WORKERS, time, log, supervisor, this::reconcile);
@@ -162,6 +167,21 @@ final class NodeAgent implements AutoCloseable {
         if (pod == null) {
             return;
         }
+        admission.admit(pod).ifPresentOrElse(why -> reject(pod, why), () -> advance(pod));
+    }
+
+    private void reject(Pod pod, Rejection rejection) {
+        Duration left = admission.patience(pod, monotonic.instant());
+        if (left.isPositive()) {
+            loop.addAfter(pod.key(), left);
+            return;
+        }
+        write(pod, rejection.status(clock.instant()));
+        events.warning(pod, rejection.reason(), rejection.message());
+    }
+
+    private void advance(Pod pod) {
+        String key = pod.key();
         Instant now = clock.instant();
         Instant tick = monotonic.instant();
         if (pod.deleting()) {
@@ -187,14 +207,17 @@ final class NodeAgent implements AutoCloseable {
             }
             if (step.started()) {
                 starts.put(pod.uid(), tick);
-                startEvents(pod);
+                podEvents.started(pod);
             }
             if (status != null && !pod.deleting()) {
                 for (Container container : PodLifecycle.newDebugging(pod)) {
-                    startEvents(pod, "spec.ephemeralContainers", container);
+                    podEvents.started(pod, "spec.ephemeralContainers", container);
+                }
+                if (MissingImages.holdUp(pod) && pod.startTime().isEmpty()) {
+                    podEvents.imagesMissing(pod);
                 }
                 if (resized) {
-                    resizeEvents(pod, refusal);
+                    podEvents.resized(pod, refusal);
                 }
             }
             if (step.remove()) {
@@ -231,19 +254,6 @@ final class NodeAgent implements AutoCloseable {
         return PodResize.refusal(pod, others, NodeObject.allocatable());
     }
 
-    private void resizeEvents(Pod pod, @Nullable String refusal) {
-        if (refusal != null) {
-            events.warning(
-                    pod,
-                    "ResizeDeferred",
-                    "Pod resize Deferred: " + PodResize.summary(pod, refusal));
-            return;
-        }
-        String summary = PodResize.summary(pod, "");
-        events.normal(pod, "ResizeStarted", "Pod resize started: " + summary);
-        events.normal(pod, "ResizeCompleted", "Pod resize completed: " + summary);
-    }
-
     private String address(Pod pod) {
         synchronized (addresses) {
             String known = pod.podIp();
@@ -269,42 +279,6 @@ final class NodeAgent implements AutoCloseable {
         ObjectNode options = ApiClient.onlyUid(pod.uid());
         options.put("gracePeriodSeconds", 0);
         client.delete(Resource.PODS.path(pod), options);
-    }
-
-    private void startEvents(Pod pod) {
-        for (Container container : pod.initContainers()) {
-            startEvents(pod, "spec.initContainers", container);
-        }
-        for (Container container : pod.containers()) {
-            startEvents(pod, "spec.containers", container);
-        }
-    }
-
-    private void startEvents(Pod pod, String list, Container container) {
-        String image = "\"" + container.image() + "\"";
-        ObjectNode about = EventRecorder.reference(pod, list + "{" + container.name() + "}");
-        if (container.imagePullPolicy().equals("Always")) {
-            events.record(about, "Normal", "Pulling", "", "Pulling image " + image);
-            events.record(
-                    about,
-                    "Normal",
-                    "Pulled",
-                    "",
-                    "Successfully pulled image "
-                            + image
-                            + " in 0s (0s including waiting). Image size: 0 bytes.");
-        } else {
-            events.record(
-                    about,
-                    "Normal",
-                    "Pulled",
-                    "",
-                    "Container image "
-                            + image
-                            + " already present on machine and can be accessed by the pod");
-        }
-        events.record(about, "Normal", "Created", "", "Container created");
-        events.record(about, "Normal", "Started", "", "Container started");
     }
 
     @Override
@@ -344,6 +318,7 @@ final class NodeAgent implements AutoCloseable {
         public void deleted(KubeObject pod) {
             deletions.remove(pod.uid());
             starts.remove(pod.uid());
+            admission.forget(pod.uid());
             synchronized (addresses) {
                 addresses.release(pod.uid());
             }

@@ -4,6 +4,7 @@ import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import java.time.Instant;
+import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -14,6 +15,12 @@ final class NodeObject {
     private static final String ARCHITECTURE = "amd64";
     private static final String CONTAINER_RUNTIME = "simulated://1.0.0";
     private static final int KUBELET_PORT = 10250;
+
+    /** The API server refuses these kinds of resizing for nodes that don't declare them. */
+    private static final List<String> FEATURES =
+            List.of(
+                    "InPlacePodLevelResourcesVerticalScaling",
+                    "InPlacePodVerticalScalingInitContainers");
 
     private NodeObject() {}
 
@@ -44,12 +51,20 @@ final class NodeObject {
     /** The whole status, with all conditions good. */
     static ObjectNode status(String name, String address, String version, Instant now) {
         return Json.of(
-                "addresses", addresses(name, address),
-                "allocatable", allocatable(),
-                "capacity", resources("4", "8010Mi", "101430Mi"),
-                "conditions", conditions(now, now),
-                "daemonEndpoints", Json.of("kubeletEndpoint", Json.of("Port", KUBELET_PORT)),
-                "nodeInfo", info(name, version));
+                "addresses",
+                addresses(name, address),
+                "allocatable",
+                allocatable(),
+                "capacity",
+                resources("4", "8010Mi", "101430Mi"),
+                "conditions",
+                conditions(now, now),
+                "daemonEndpoints",
+                Json.of("kubeletEndpoint", Json.of("Port", KUBELET_PORT)),
+                "declaredFeatures",
+                FEATURES,
+                "nodeInfo",
+                info(name, version));
     }
 
     /** The resources that the node has for pods. */

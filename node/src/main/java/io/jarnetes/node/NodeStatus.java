@@ -106,7 +106,7 @@ final class NodeStatus {
         return report(read());
     }
 
-    private KubeObject read() {
+    KubeObject read() {
         return KubeObject.of(client.get(Resource.NODES.path("", name)));
     }
 

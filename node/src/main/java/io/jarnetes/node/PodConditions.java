@@ -36,6 +36,19 @@ final class PodConditions {
                 !ready ? reason : gates ? "" : "ReadinessGatesNotReady",
                 "");
         set(status, "ContainersReady", ready, reason, "");
+        observed(status);
+    }
+
+    /** The same for a pod whose containers can't start. */
+    void waiting(ObjectNode status, boolean initialized) {
+        set(status, "PodReadyToStartContainers", true, "", "");
+        set(status, "Initialized", initialized, initialized ? "" : "ContainersNotInitialized", "");
+        set(status, "Ready", false, "ContainersNotReady", "");
+        set(status, "ContainersReady", false, "ContainersNotReady", "");
+        observed(status);
+    }
+
+    private void observed(ObjectNode status) {
         set(status, "PodScheduled", true, "", "");
         if (pod.generation() > 0) {
             status.put("observedGeneration", pod.generation());

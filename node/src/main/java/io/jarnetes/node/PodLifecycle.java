@@ -2,12 +2,10 @@ package io.jarnetes.node;
 
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
-import io.jarnetes.kubemodel.OwnerReference;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.parts.Container;
 import io.jarnetes.kubemodel.parts.ContainerStatus;
-import io.jarnetes.text.GoDuration;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,9 +22,6 @@ final class PodLifecycle {
     /** The longest time between a deletion and the end of a simulated pod. */
     static final long TERMINATION_MILLIS = 200;
 
-    /** How long the containers of a Job's pod run, unless an annotation sets another time. */
-    static final Duration JOB_LIFE = Duration.ofSeconds(1);
-
     /** The exit code of a process that SIGKILL ended. */
     private static final int KILLED = 137;
 
@@ -35,13 +30,7 @@ final class PodLifecycle {
     /** When to try again a resize that didn't fit. */
     private static final Duration RESIZE_AGAIN = Duration.ofSeconds(10);
 
-    /** The annotation of pods that Helm creates and then waits for until they have ended. */
-    private static final String HELM_HOOK = "helm.sh/hook";
-
     private static final String EPHEMERAL = "ephemeralContainerStatuses";
-
-    static final String EXIT_AFTER = "jarnetes.io/exit-after";
-    static final String EXIT_CODE = "jarnetes.io/exit-code";
 
     /**
      * The next step.
@@ -97,6 +86,9 @@ final class PodLifecycle {
         if (finished) {
             return new Step(null, false, false, null);
         }
+        if (MissingImages.holdUp(pod)) {
+            return waitForImages();
+        }
         if (!pod.running()) {
             return new Step(running(null), true, false, sooner(untilExit(now), untilDeadline()));
         }
@@ -115,6 +107,28 @@ final class PodLifecycle {
                     sooner(seen.refusal() == null ? left : sooner(left, RESIZE_AGAIN), deadline));
         }
         return exited();
+    }
+
+    private Step waitForImages() {
+        Duration deadline = untilDeadline();
+        if (deadline != null && !deadline.isPositive()) {
+            return new Step(overdue(), false, false, null);
+        }
+        ObjectNode status = pod.copyOfStatus().put("phase", "Pending");
+        addresses(status);
+        status.putIfAbsent("startTime", Json.tree(KubeObject.time(now)));
+        boolean initialized = pod.initContainers().stream().noneMatch(MissingImages::lacks);
+        String reason = initialized ? "ContainerCreating" : "PodInitializing";
+        if (!pod.initContainers().isEmpty()) {
+            status.set(
+                    "initContainerStatuses",
+                    initialized
+                            ? initStatuses()
+                            : MissingImages.waiting(pod.initContainers(), reason));
+        }
+        status.set("containerStatuses", MissingImages.waiting(pod.containers(), reason));
+        conditions.waiting(status, initialized);
+        return new Step(Trees.same(status, pod.status()) ? null : status, false, false, deadline);
     }
 
     private static @Nullable Duration sooner(@Nullable Duration one, @Nullable Duration other) {
@@ -153,11 +167,12 @@ final class PodLifecycle {
         if (now.isBefore(end)) {
             return new Step(null, false, false, Duration.between(now, end));
         }
-        return new Step(ended(0), false, true, null);
+        boolean killed = MissingImages.holdUp(pod) || new RunTime(pod).isInterruptible();
+        return new Step(ended(killed ? KILLED : 0), false, true, null);
     }
 
     private Step exited() {
-        int code = exitCode();
+        int code = new RunTime(pod).exitCode();
         String policy = pod.restartPolicy();
         if (policy.equals("Always") || policy.equals("OnFailure") && code != 0) {
             return new Step(running(code), true, false, sooner(untilExit(now), untilDeadline()));
@@ -165,44 +180,10 @@ final class PodLifecycle {
         return new Step(ended(code), false, false, null);
     }
 
-    private int exitCode() {
-        try {
-            String code = pod.annotation(EXIT_CODE);
-            return code.isEmpty() ? 0 : Integer.parseInt(code);
-        } catch (NumberFormatException e) {
-            return 0;
-        }
-    }
-
     /** The time until the containers end; null if they keep running. */
     private @Nullable Duration untilExit(Instant started) {
-        Duration life = life();
+        Duration life = new RunTime(pod).life();
         return life == null ? null : Duration.between(now, started.plus(life));
-    }
-
-    private @Nullable Duration life() {
-        String after = pod.annotation(EXIT_AFTER);
-        if (!after.isEmpty()) {
-            try {
-                return GoDuration.parse(after);
-            } catch (IllegalArgumentException e) {
-                return null;
-            }
-        }
-        OwnerReference controller = pod.controller();
-        boolean job =
-                controller != null
-                        && controller.kind().equals("Job")
-                        && controller.group().equals("batch");
-        return job || isHook() ? JOB_LIFE : null;
-    }
-
-    /**
-     * Whether this is a Helm hook that can end. With containers that always restart it never would,
-     * on real nodes either.
-     */
-    private boolean isHook() {
-        return !pod.annotation(HELM_HOOK).isEmpty() && !pod.restartPolicy().equals("Always");
     }
 
     private Instant startedAt() {
@@ -360,7 +341,7 @@ final class PodLifecycle {
     }
 
     private static boolean isThere(ContainerStatus status) {
-        return !status.tree().isEmpty();
+        return !status.tree().isEmpty() && !status.tree().path("state").has("waiting");
     }
 
     /** Ephemeral containers that have no status yet. */

@@ -1,13 +1,11 @@
 package io.jarnetes.node;
 
 import io.jarnetes.kubemodel.Json;
-import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.parts.Container;
 import io.jarnetes.kubemodel.parts.ContainerStatus;
 import io.jarnetes.kubemodel.parts.ResizePolicy;
-import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +15,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Handles in-place changes of a running pod's resources; pure. */
 final class PodResize {
-
-    private static final BigDecimal MILLI = BigDecimal.valueOf(1000);
 
     private PodResize() {}
 
@@ -54,34 +50,11 @@ final class PodResize {
      * @param others all other pods of the node
      * @param allocatable the resources that the node has for pods
      */
-    static @Nullable String refusal(Pod pod, List<Pod> others, JsonNode allocatable) {
-        for (String resource : List.of("cpu", "memory")) {
-            BigDecimal requested = requests(pod, resource);
-            BigDecimal capacity = Quantity.at(allocatable, resource).value();
-            BigDecimal used =
-                    others.stream()
-                            .filter(other -> !other.finished())
-                            .map(other -> requests(other, resource))
-                            .reduce(BigDecimal.ZERO, BigDecimal::add);
-            if (requested.add(used).compareTo(capacity) > 0) {
-                BigDecimal unit = resource.equals("cpu") ? MILLI : BigDecimal.ONE;
-                return "Node didn't have enough resource: %s, requested: %d, used: %d, capacity: %d"
-                        .formatted(
-                                resource,
-                                requested.multiply(unit).longValue(),
-                                used.multiply(unit).longValue(),
-                                capacity.multiply(unit).longValue());
-            }
-        }
-        return null;
-    }
-
-    private static BigDecimal requests(Pod pod, String resource) {
-        BigDecimal sum = BigDecimal.ZERO;
-        for (Container container : pod.containers()) {
-            sum = sum.add(Quantity.at(container.requests(), resource).value());
-        }
-        return sum;
+    static @Nullable String refusal(Pod pod, List<Pod> others, ObjectNode allocatable) {
+        List<Pod> active = others.stream().filter(other -> !other.finished()).toList();
+        return Rejection.ofResources(pod, active, allocatable.deepCopy().retain("cpu", "memory"))
+                .map(Rejection::message)
+                .orElse(null);
     }
 
     /**

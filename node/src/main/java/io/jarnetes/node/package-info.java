@@ -10,6 +10,9 @@
  *   <li>The containers of a Job's pod end after a second, with exit code 0. So do those of Helm's
  *       hooks, for which Helm waits, unless they always restart. Other pods keep running, whatever
  *       their restartPolicy, since they may well be servers.
+ *   <li>Such a pod ends later if its command sleeps, and never if it runs the pause image.
+ *   <li>A pod that doesn't fit its node is Failed ({@link io.jarnetes.node.Rejection}).
+ *   <li>A pod stays Pending while an image has a tag of {@link io.jarnetes.node.MissingImages}.
  *   <li>Ephemeral containers start when they are added, and end with the pod.
  *   <li>Resources that are changed in place are granted at once if the node has them.
  *   <li>With the annotation {@code jarnetes.io/exit-after: 1s} (a Go duration) the containers end

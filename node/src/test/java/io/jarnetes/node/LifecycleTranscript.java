@@ -138,6 +138,8 @@ final class LifecycleTranscript implements Transcripts.Interpreter {
                     line.append(' ').append(Trees.scalar(value, "exitCode"));
                     line.append(' ').append(Trees.text(value, "reason"));
                     line.append(" at ").append(second(Trees.text(value, "finishedAt")));
+                } else if (value.has("reason")) {
+                    line.append(' ').append(Trees.text(value, "reason"));
                 } else {
                     line.append(" since ").append(second(Trees.text(value, "startedAt")));
                 }

@@ -261,4 +261,28 @@ class SimulatedNodesTest {
                 .as("seed %d", seed)
                 .doesNotHaveDuplicates();
     }
+
+    @Test
+    void oneOfTwoPodsWithTheSameHostPortFails() {
+        for (String name : List.of("p", "q")) {
+            store.put(
+                    Resource.PODS,
+                    KubeObject.of(
+                            TestObjects.yaml(
+                                    "{metadata: {namespace: ns, name: "
+                                            + name
+                                            + "}, spec: {nodeName: a, containers: [{name: c,"
+                                            + " ports: [{hostPort: 80}]}]}}")));
+        }
+        start("a");
+        Eventually.until(
+                "one running and one rejected",
+                () ->
+                        store.list(Resource.PODS, "ns").stream()
+                                .map(pod ->
+                                        pod.text("status", "phase") + pod.text("status", "reason"))
+                                .sorted()
+                                .toList()
+                                .equals(List.of("FailedNodePorts", "Running")));
+    }
 }

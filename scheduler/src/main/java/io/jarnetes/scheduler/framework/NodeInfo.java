@@ -1,5 +1,6 @@
 package io.jarnetes.scheduler.framework;
 
+import io.jarnetes.kubemodel.HostPort;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Taint;
 import io.jarnetes.kubemodel.objects.Node;
@@ -154,10 +155,10 @@ public record NodeInfo(
     }
 
     /** Whether all of these host ports are free. */
-    public boolean portsFree(List<PodInfo.HostPort> wanted) {
+    public boolean portsFree(List<HostPort> wanted) {
         for (PodInfo pod : pods) {
-            for (PodInfo.HostPort taken : pod.ports()) {
-                for (PodInfo.HostPort port : wanted) {
+            for (HostPort taken : pod.ports()) {
+                for (HostPort port : wanted) {
                     if (port.conflicts(taken)) {
                         return false;
                     }

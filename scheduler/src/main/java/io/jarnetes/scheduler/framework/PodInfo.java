@@ -1,12 +1,11 @@
 package io.jarnetes.scheduler.framework;
 
+import io.jarnetes.kubemodel.HostPort;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.OwnerReference;
 import io.jarnetes.kubemodel.Toleration;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.parts.Container;
-import io.jarnetes.kubemodel.parts.ContainerPort;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -36,16 +35,6 @@ public record PodInfo(
     private static final long ASSUMED_MILLI_CPU = 100;
     private static final long ASSUMED_MEMORY_BYTES = 200L * 1024 * 1024;
 
-    /** A host port that a container needs. */
-    public record HostPort(String ip, String protocol, int port) {
-
-        boolean conflicts(HostPort other) {
-            return port == other.port
-                    && protocol.equals(other.protocol)
-                    && (ip.equals(other.ip) || ip.equals("0.0.0.0") || other.ip.equals("0.0.0.0"));
-        }
-    }
-
     public static PodInfo of(KubeObject object) {
         Pod pod = new Pod(object);
         OwnerReference controller = pod.controller();
@@ -54,7 +43,7 @@ public record PodInfo(
                 pod,
                 requests,
                 assumed(pod, requests),
-                ports(pod),
+                HostPort.allOf(pod.spec()),
                 pod.tolerations(),
                 pod.labels(),
                 PodTerm.Affinity.of(pod),
@@ -83,22 +72,6 @@ public record PodInfo(
         return own.get(Resources.MEMORY) == 0
                 ? own.with(Resources.MEMORY, ASSUMED_MEMORY_BYTES)
                 : own;
-    }
-
-    private static List<HostPort> ports(Pod pod) {
-        List<HostPort> ports = new ArrayList<>();
-        for (Container container : pod.containers()) {
-            for (ContainerPort port : container.ports()) {
-                if (port.hostPort() > 0) {
-                    ports.add(
-                            new HostPort(
-                                    port.hostIp().isEmpty() ? "0.0.0.0" : port.hostIp(),
-                                    port.protocol().isEmpty() ? "TCP" : port.protocol(),
-                                    port.hostPort()));
-                }
-            }
-        }
-        return List.copyOf(ports);
     }
 
     public String key() {

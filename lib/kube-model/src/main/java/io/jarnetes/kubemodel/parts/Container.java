@@ -2,6 +2,7 @@ package io.jarnetes.kubemodel.parts;
 
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** A container of a pod's spec. */
@@ -47,5 +48,12 @@ public record Container(JsonNode tree) {
     /** Which changes of resources restart the container. */
     public List<ResizePolicy> resizePolicies() {
         return Trees.all(tree.path("resizePolicy"), ResizePolicy::new);
+    }
+
+    /** The command, followed by its arguments. */
+    public List<String> commandLine() {
+        return Stream.of("command", "args")
+                .flatMap(field -> Trees.texts(tree, field).stream())
+                .toList();
     }
 }
