@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -126,34 +125,16 @@ record ConfigFile(
 
     private static Profile profile(JsonNode profile, int percentage) {
         String name = Trees.scalar(profile, "schedulerName");
-        JsonNode plugins = profile.path("plugins");
-        Set<String> withoutFilters = disabled(plugins, "filter");
-        Set<String> withoutScores = disabled(plugins, "score");
-        Map<String, Integer> weights = new HashMap<>();
-        for (String point : List.of("multiPoint", "score")) {
-            for (JsonNode enabled : Trees.at(plugins, point, "enabled")) {
-                int weight = Trees.integer(enabled, 0, "weight");
-                if (weight > 0) {
-                    weights.put(Trees.scalar(enabled, "name"), weight);
-                }
-            }
-        }
+        PluginSelection plugins = new PluginSelection(profile.path("plugins"));
+        PluginArguments arguments = PluginArguments.of(profile.path("pluginConfig"));
         return DefaultPlugins.profile(
                 name.isEmpty() ? DefaultPlugins.SCHEDULER_NAME : name,
-                withoutFilters,
-                withoutScores,
-                weights,
-                PluginArguments.of(profile.path("pluginConfig")),
+                plugins.disabled("filter"),
+                plugins.disabled("score"),
+                plugins.weights(),
+                plugins.isOn("DefaultPreemption", "postFilter")
+                        ? arguments
+                        : arguments.withoutPreemption(),
                 percentage);
-    }
-
-    private static Set<String> disabled(JsonNode plugins, String point) {
-        Set<String> names = new HashSet<>();
-        for (String where : List.of("multiPoint", point)) {
-            for (JsonNode off : Trees.at(plugins, where, "disabled")) {
-                names.add(Trees.scalar(off, "name"));
-            }
-        }
-        return names;
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The fields of a KubeSchedulerConfiguration and their Go types, which Go's decoder names in its
@@ -43,6 +44,21 @@ final class ConfigSchema {
             PluginSet enabled []v1.Plugin disabled []v1.Plugin
             Plugin name string weight int32
             PluginConfig name string args any
+            DefaultPreemptionArgs minCandidateNodesPercentage int32 minCandidateNodesAbsolute int32
+            InterPodAffinityArgs hardPodAffinityWeight int32 ignorePreferredTermsOfExistingPods bool
+            NodeAffinityArgs addedAffinity v1.NodeAffinity
+            NodeAffinity requiredDuringSchedulingIgnoredDuringExecution any \
+            preferredDuringSchedulingIgnoredDuringExecution any
+            NodeResourcesBalancedAllocationArgs resources []v1.ResourceSpec
+            NodeResourcesFitArgs ignoredResources []string ignoredResourceGroups []string \
+            scoringStrategy v1.ScoringStrategy
+            ScoringStrategy type string resources []v1.ResourceSpec \
+            requestedToCapacityRatio v1.RequestedToCapacityRatioParam
+            ResourceSpec name string weight int64
+            RequestedToCapacityRatioParam shape []v1.UtilizationShapePoint
+            UtilizationShapePoint utilization int32 score int32
+            PodTopologySpreadArgs defaultConstraints []any defaultingType string
+            VolumeBindingArgs bindTimeoutSeconds int64 shape []v1.UtilizationShapePoint
             Extender urlPrefix string filterVerb string preemptVerb string prioritizeVerb string \
             weight int64 bindVerb string enableHTTPS bool tlsConfig v1.ExtenderTLSConfig \
             httpTimeout duration nodeCacheCapable bool \
@@ -113,8 +129,23 @@ final class ConfigSchema {
             }
             String struct = type.substring(type.indexOf('.') + 1);
             object(value, struct, names + ".", path + ".");
+            if (struct.equals("PluginConfig")) {
+                arguments(value, path);
+            }
         } else if (!scalar(value, type)) {
             throw wrong(value, field, type);
+        }
+    }
+
+    /** The name of a plugin decides which arguments it has. */
+    private void arguments(JsonNode config, String path) throws IOException {
+        String struct = Trees.scalar(config, "name") + "Args";
+        if (structs.containsKey(struct) && config.path("args") instanceof ObjectNode args) {
+            object(
+                    args.deepCopy().remove(List.of("apiVersion", "kind")),
+                    struct,
+                    "",
+                    path + ".args.");
         }
     }
 

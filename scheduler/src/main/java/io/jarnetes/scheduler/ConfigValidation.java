@@ -43,6 +43,9 @@ final class ConfigValidation {
             invalid("parallelism", parallelism, "should be an integer value greater than zero");
         }
         profiles(tree.path("profiles"));
+        if (!tree.path("extenders").isEmpty()) {
+            errors.add("extenders are not supported yet");
+        }
         percentage("percentageOfNodesToScore", tree);
         long first = number(tree, "podInitialBackoffSeconds", 1);
         long last = number(tree, "podMaxBackoffSeconds", 10);
@@ -146,6 +149,10 @@ final class ConfigValidation {
                             GoQuote.of(name),
                             "was invalid in version \"v1\" (KubeSchedulerConfiguration is version"
                                     + " \"kubescheduler.config.k8s.io/v1\")");
+                } else if (!PluginSelection.KNOWN.contains(name)) {
+                    errors.add(
+                            "%s.plugins.%s: %s does not exist"
+                                    .formatted(path, point.getKey(), GoQuote.of(name)));
                 }
             }
         }
@@ -159,10 +166,37 @@ final class ConfigValidation {
             if (!seen.add(name)) {
                 errors.add("%s: Duplicate value: \"%s\"".formatted(where, name));
             }
-            long hard = number(configs.path(i).path("args"), "hardPodAffinityWeight", 0);
+            JsonNode args = configs.path(i).path("args");
+            oneOf(
+                    where + ".args.scoringStrategy.type",
+                    Trees.scalar(args, "scoringStrategy", "type"),
+                    "LeastAllocated",
+                    "MostAllocated",
+                    "RequestedToCapacityRatio");
+            oneOf(
+                    where + ".args.defaultingType",
+                    Trees.scalar(args, "defaultingType"),
+                    "System",
+                    "List");
+            if (!args.path("defaultConstraints").isEmpty()
+                    && !Trees.scalar(args, "defaultingType").equals("List")) {
+                invalid(
+                        where + ".args.defaultingType",
+                        "\"System\"",
+                        "when .defaultConstraints are not empty");
+            }
+            long hard = number(args, "hardPodAffinityWeight", 0);
             if (name.equals("InterPodAffinity") && (hard < 0 || hard > 100)) {
                 invalid(where + ".args.hardPodAffinityWeight", hard, "not in valid range [0, 100]");
             }
+        }
+    }
+
+    private void oneOf(String field, String value, String... known) {
+        if (!value.isEmpty() && !List.of(known).contains(value)) {
+            errors.add(
+                    "%s: Unsupported value: %s: supported values: \"%s\""
+                            .formatted(field, GoQuote.of(value), String.join("\", \"", known)));
         }
     }
 }

@@ -68,6 +68,9 @@ final class Preemption {
     private Preemption() {}
 
     static Result find(PodInfo pod, Profile profile, Snapshot cluster, Diagnosis diagnosis) {
+        if (profile.limits().candidates() == 0 && profile.limits().candidatePercentage() == 0) {
+            return none("preemption: disabled in this profile.", false);
+        }
         if (!pod.pod().preempts()) {
             return none("preemption: not eligible due to preemptionPolicy=Never.", false);
         }

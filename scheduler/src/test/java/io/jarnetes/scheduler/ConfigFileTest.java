@@ -233,4 +233,37 @@ class ConfigFileTest {
             return Objects.requireNonNull(e.getMessage()).strip();
         }
     }
+
+    private static String file(String fields) {
+        return "{apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration, %s}"
+                .formatted(fields);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    extenders: [{urlPrefix: x}] | extenders are not supported yet
+                    profiles: [{plugins: {filter: {enabled: [{name: Mine}]}}}] | "Mine" does not exist
+                    profiles: [{pluginConfig: [{name: NodeAffinity, args: {added: {}}}]}] | unknown field "profiles[0].pluginConfig[0].args.added"
+                    profiles: [{pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: {type: Most}}}]}] | Unsupported value: "Most"
+                    profiles: [{pluginConfig: [{name: PodTopologySpread, args: {defaultConstraints: [{}]}}]}] | when .defaultConstraints are not empty
+                    """)
+    void settingsThatWouldBeIgnoredAreRefused(String fields, String message) {
+        assertThat(said(file(fields))).contains(message);
+    }
+
+    @Test
+    void pluginsCanBeEnabledAfterAllWereDisabled() throws IOException {
+        String text =
+                file(
+                        "profiles: [{plugins: {multiPoint: {disabled: [{name: '*'}], enabled: [{name: TaintToleration}]}}}]");
+        var profile = ConfigFile.parse(text, "f").profiles().getFirst();
+        assertThat(profile.filters())
+                .extracting(filter -> filter.name())
+                .containsExactly("TaintToleration");
+        assertThat(profile.scores()).extracting(score -> score.weight()).containsExactly(1);
+        assertThat(profile.limits().candidates(100)).as("nodes for preemption").isZero();
+    }
 }

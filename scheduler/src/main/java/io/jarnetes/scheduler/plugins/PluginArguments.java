@@ -97,6 +97,18 @@ public record PluginArguments(
                         byPlugin.getOrDefault("DefaultPreemption", none)));
     }
 
+    /** The same, but no node is a candidate for preemption. */
+    public PluginArguments withoutPreemption() {
+        return new PluginArguments(
+                fit,
+                balanced,
+                hardPodAffinityWeight,
+                ignorePreferred,
+                spread,
+                addedAffinity,
+                new Profile.Limits(limits.binding(), 0, 0));
+    }
+
     private static Profile.Limits limits(JsonNode binding, JsonNode preemption) {
         return new Profile.Limits(
                 Duration.ofSeconds(Trees.integer(binding, 600, "bindTimeoutSeconds")),
