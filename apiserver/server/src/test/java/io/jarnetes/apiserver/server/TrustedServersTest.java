@@ -229,7 +229,7 @@ class TrustedServersTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'chat, @YWRtaW4', 101 chat",
+        "'@YWRtaW4, chat', 101 chat",
         "@YWRtaW4, 401",
         "'@YWRtaW4, @Ym9i, chat', 401",
         "'@YWRtaW4=, chat', 401",
@@ -297,5 +297,22 @@ class TrustedServersTest {
         assertThat(post(ACCESS + "subjectaccessreviews", review)).contains("must be empty");
         assertThat(post(ACCESS + "namespaces/default/localsubjectaccessreviews", review))
                 .contains("must be empty except for namespace");
+    }
+
+    @Test
+    void aFailingAuthorizerIsAnInternalError() throws IOException {
+        assertThat(get("bob", "/api/v1/nodes/outage"))
+                .isEqualTo(
+                        "500 Internal Server Error: \"/api/v1/nodes/outage\": the server is currently unable to handle the request\n");
+    }
+
+    @Test
+    void anAggregatedServerLearnsWhereARequestCameFrom() throws IOException {
+        String path = THINGS + "/e%CC%81%252F";
+        assertThat(get("bob", path, "X-Forwarded-For: 192.0.2.1", "Connection: X-Forwarded-For"))
+                .contains(
+                        "X-Forwarded-For=192.0.2.1, 127.0.0.1",
+                        "Audit-Id=",
+                        "X-Forwarded-Uri=" + path);
     }
 }

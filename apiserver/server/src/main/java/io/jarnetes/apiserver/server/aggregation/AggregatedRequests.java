@@ -8,11 +8,10 @@ import io.jarnetes.net.proxy.ReverseProxy;
 import io.jarnetes.net.server.ResponseWriter;
 import io.jarnetes.net.server.WebRequest;
 import java.io.IOException;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,6 +23,7 @@ final class AggregatedRequests {
     private static final Duration DISCOVERY = Duration.ofSeconds(5);
 
     private static final String FORWARDED_URI = "X-Forwarded-Uri";
+    private static final String FORWARDED_FOR = "X-Forwarded-For";
 
     private AggregatedRequests() {}
 
@@ -35,14 +35,15 @@ final class AggregatedRequests {
         boolean discovery = !request.info().isResourceRequest();
         String target = target(request);
         List<Map.Entry<String, String>> headers = proxy.harmless(request.headers());
-        headers.removeIf(each -> each.getKey().equalsIgnoreCase(FORWARDED_URI));
-        headers.add(Map.entry(FORWARDED_URI, target.split("\\?", 2)[0]));
+        headers.removeIf(each ->
+                each.getKey().equalsIgnoreCase(FORWARDED_URI)
+                        || each.getKey().equalsIgnoreCase(FORWARDED_FOR));
         WebRequest asked = new WebRequest(request.method(), target, headers, request.body());
         try {
             ReverseProxy.forward(
                     api.server(),
                     asked,
-                    FrontProxy.headers(request.user()),
+                    vouchedFor(request),
                     discovery ? DISCOVERY : Duration.ZERO,
                     proxy.redirects(),
                     response);
@@ -53,17 +54,34 @@ final class AggregatedRequests {
         }
     }
 
+    /** The headers that the client can neither forge nor remove. */
+    private static List<Map.Entry<String, String>> vouchedFor(ApiRequest request)
+            throws IOException {
+        List<Map.Entry<String, String>> headers =
+                new ArrayList<>(FrontProxy.headers(request.user()));
+        headers.add(Map.entry(FORWARDED_URI, path(request)));
+        request.headers()
+                .all(FORWARDED_FOR)
+                .forEach(each -> headers.add(Map.entry(FORWARDED_FOR, each)));
+        return headers;
+    }
+
+    /**
+     * Not with java.net.URI, which normalizes Unicode and so changes the name that was authorized.
+     */
+    private static String path(ApiRequest request) {
+        return URLEncoder.encode(request.path(), StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("%2F", "/")
+                .replace("%3A", ":");
+    }
+
     private static void refuse(ApiResponse response, String why) {
         response.sendText(503, ResponseWriter.PLAIN_TEXT, why + "\n");
     }
 
     private static String target(ApiRequest request) {
-        StringBuilder target = new StringBuilder();
-        try {
-            target.append(new URI(null, null, request.path(), null).toASCIIString());
-        } catch (URISyntaxException e) {
-            throw new IllegalArgumentException("invalid path: " + request.path(), e);
-        }
+        StringBuilder target = new StringBuilder(path(request));
         char separator = '?';
         for (Map.Entry<String, List<String>> each : new TreeMap<>(request.query()).entrySet()) {
             for (String value : each.getValue()) {

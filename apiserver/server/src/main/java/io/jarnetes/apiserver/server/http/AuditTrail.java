@@ -10,8 +10,6 @@ import io.netty.handler.codec.http.HttpHeaders;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeMap;
@@ -170,7 +168,7 @@ final class AuditTrail {
                         .put("impersonationConstraint", constraint);
             }
         }
-        sources(headers).forEach(event.putArray("sourceIPs")::add);
+        ClientAddresses.of(exchange).forEach(event.putArray("sourceIPs")::add);
         Trees.putUnlessEmpty(event, "userAgent", agent(headers.get("User-Agent", "")));
         if (asked.resourceRequest()) {
             event.set("objectRef", reference(stage.equals("RequestReceived") ? null : body));
@@ -258,24 +256,5 @@ final class AuditTrail {
 
     private static String agent(String agent) {
         return agent.length() <= MAX_AGENT ? agent : agent.substring(0, MAX_AGENT) + "...TRUNCATED";
-    }
-
-    /** The addresses that proxies name in headers, then that of the connection. */
-    private List<String> sources(HttpHeaders headers) {
-        List<String> addresses = new ArrayList<>();
-        for (String each : headers.get("X-Forwarded-For", "").split(",")) {
-            if (!each.isBlank()) {
-                addresses.add(each.strip());
-            }
-        }
-        String real = headers.get("X-Real-Ip", "").strip();
-        if (!real.isEmpty() && !addresses.contains(real)) {
-            addresses.add(real);
-        }
-        String peer = exchange.connection().remote().getAddress().getHostAddress();
-        if (addresses.isEmpty() || !addresses.getLast().equals(peer)) {
-            addresses.add(peer);
-        }
-        return addresses;
     }
 }

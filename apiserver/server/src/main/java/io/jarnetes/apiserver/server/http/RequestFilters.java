@@ -11,7 +11,6 @@ import io.jarnetes.apiserver.server.authorization.Decision;
 import io.jarnetes.apiserver.server.authorization.Forbidden;
 import io.jarnetes.apiserver.server.endpoints.request.ApiHandler;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
-import io.jarnetes.apiserver.server.endpoints.request.Headers;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfoResolver;
 import io.jarnetes.apiserver.server.errors.ApiException;
@@ -33,7 +32,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.ToIntFunction;
@@ -318,7 +316,14 @@ public final class RequestFilters implements Application {
             Map<String, List<String>> query,
             Attributes asked)
             throws Exception {
-        authorize(asked, exchange.trail());
+        Decision decision = authorizer.authorize(asked);
+        if (decision.failed()) {
+            metrics.authorized("error");
+            exchange.annotate("authorization.k8s.io/reason", "internal error");
+            Answers.internalError(exchange, exchange.uri(), decision.error());
+            return;
+        }
+        enforce(decision, asked, exchange.trail());
         dispatch(exchange, info, query, asked.user());
     }
 
@@ -364,8 +369,7 @@ public final class RequestFilters implements Application {
         throw ApiException.unauthorized();
     }
 
-    private void authorize(Attributes asked, @Nullable AuditTrail trail) {
-        Decision decision = authorizer.authorize(asked);
+    private void enforce(Decision decision, Attributes asked, @Nullable AuditTrail trail) {
         if (trail != null) {
             trail.decided(decision.allowed(), decision.reason());
         }
@@ -397,16 +401,13 @@ public final class RequestFilters implements Application {
             Map<String, List<String>> query,
             UserInfo user)
             throws Exception {
-        Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        for (String name : exchange.headers().names()) {
-            headers.put(name, exchange.headers().getAll(name));
-        }
+
         ApiRequest request =
                 new ApiRequest(
                         exchange.method(),
                         info.path(),
                         query,
-                        new Headers(headers),
+                        ClientAddresses.withOrigin(exchange),
                         body(exchange),
                         user,
                         info,

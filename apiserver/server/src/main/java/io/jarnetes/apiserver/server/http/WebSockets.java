@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.http;
 
+import io.jarnetes.apiserver.server.authentication.WebSocketTokens;
 import io.jarnetes.apiserver.server.http.memory.Outbox;
 import io.jarnetes.net.server.ResponseClosedException;
 import io.netty.buffer.ByteBuf;
@@ -21,6 +22,7 @@ import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshakerFactory;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +56,8 @@ final class WebSockets {
                     new Malformed(HttpResponseStatus.BAD_REQUEST, problem).response());
             throw new ResponseClosedException(problem);
         }
+        List<String> offered = head.headers().getAll(WebSocketTokens.HEADER);
+        head.headers().set(WebSocketTokens.HEADER, WebSocketTokens.protocols(offered));
         WebSocketServerHandshaker handshaker =
                 new WebSocketServerHandshakerFactory(head.uri(), "*", true, MAX_FRAME_BYTES)
                         .newHandshaker(head);

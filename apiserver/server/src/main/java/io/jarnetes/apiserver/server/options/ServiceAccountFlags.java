@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.options;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.text.GoQuote;
+import io.jarnetes.text.GoUrl;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -62,6 +63,14 @@ final class ServiceAccountFlags {
             } else if (!seen.add(issuer)) {
                 errors.add(
                         "service-account-issuer " + GoQuote.of(issuer) + " is already specified");
+            } else if (issuer.contains(":")) {
+                try {
+                    GoUrl.parse(issuer);
+                } catch (IllegalArgumentException e) {
+                    errors.add(
+                            "service-account-issuer %s contained a ':' but was not a valid URL: %s"
+                                    .formatted(GoQuote.of(issuer), e.getMessage()));
+                }
             }
         }
         if (issuers.get().isEmpty()) {

@@ -147,6 +147,7 @@ class ApiServerFlagsTest {
                     --requestheader-uid-headers=Uid | without specifying the standard X-Remote-Uid header
                     --service-account-issuer= | should not be an empty string
                     --service-account-issuer=https://issuer | is already specified
+                    --service-account-issuer=https://a:b | was not a valid URL
                     --service-account-jwks-uri=http://keys | requires https scheme
                     --service-account-max-token-expiration=59m | between 1 hour and 2^32 seconds
                     """)

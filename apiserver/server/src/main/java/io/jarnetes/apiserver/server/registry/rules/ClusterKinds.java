@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.registry.rules;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.validation.AddressRules;
+import io.jarnetes.apiserver.server.registry.validation.DomainPaths;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
@@ -29,17 +30,7 @@ final class ClusterKinds {
 
     /** {@code example.com/some/path}. */
     private static void prefixedPath(Field path) {
-        if (path.empty()) {
-            path.required("");
-            return;
-        }
-        String[] parts = path.text().split("/", 2);
-        if (parts.length < 2 || parts[0].isEmpty() || parts[1].isEmpty()) {
-            path.invalid("must be a domain-prefixed path (such as \"acme.io/foo\")");
-            return;
-        }
-        path.errors().invalid(path.path(), parts[0], NameRules.dns1123Subdomain(parts[0]));
-        path.errors().invalid(path.path(), parts[1], NameRules.httpPath(parts[1]));
+        DomainPaths.check(path.path(), path.text()).forEach(path.errors()::add);
     }
 
     private static void parameters(Field parameters) {

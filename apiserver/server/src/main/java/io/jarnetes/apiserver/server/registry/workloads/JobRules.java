@@ -3,9 +3,9 @@ package io.jarnetes.apiserver.server.registry.workloads;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.pods.PodRules;
+import io.jarnetes.apiserver.server.registry.validation.DomainPaths;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
-import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
@@ -179,17 +179,7 @@ final class JobRules {
         }
         String name = spec.path("managedBy").asString("");
         String field = path + ".managedBy";
-        int slash = name.indexOf('/');
-        if (name.isEmpty()) {
-            errors.required(field, "");
-        } else if (slash <= 0 || slash == name.length() - 1) {
-            errors.invalid(field, name, "must be a domain-prefixed path (such as \"acme.io/foo\")");
-        } else {
-            String host = name.substring(0, slash);
-            errors.invalid(field, host, NameRules.dns1123Subdomain(host));
-            String rest = name.substring(slash + 1);
-            errors.invalid(field, rest, NameRules.httpPath(rest));
-        }
+        DomainPaths.check(field, name).forEach(errors::add);
         if (name.length() > MAX_MANAGED_BY_BYTES) {
             errors.add(FieldError.tooLong(field, MAX_MANAGED_BY_BYTES));
         }
