@@ -44,6 +44,11 @@ public final class Expressions {
         return new Expressions(checker.withPatches());
     }
 
+    /** A copy whose expressions may name values with {@code cel.bind}. */
+    public Expressions withBindings() {
+        return new Expressions(checker.withBindings());
+    }
+
     /**
      * Checks an expression for errors.
      *

@@ -90,6 +90,13 @@ public final class Checker {
         return new Checker(base, functions, variables, optional, true);
     }
 
+    /** A copy that also knows the macro {@code cel.bind}. */
+    public Checker withBindings() {
+        CelCompiler extended =
+                base.toCompilerBuilder().addLibraries(CelExtensions.bindings()).build();
+        return new Checker(extended, functions, variables, optional, patches);
+    }
+
     /**
      * Checks an expression.
      *

@@ -332,6 +332,8 @@ final class CostEstimate {
                 next = type.element();
             } else if (step.equals("@keys")) {
                 next = type.kind() == DeclaredType.Kind.MAP ? DeclaredType.STRING : null;
+            } else if (DeclaredType.DEVICE_ATTRIBUTE.equals(type.element())) {
+                next = type.element();
             } else {
                 DeclaredType.Field field = type.field(step);
                 next = field == null ? null : field.type();

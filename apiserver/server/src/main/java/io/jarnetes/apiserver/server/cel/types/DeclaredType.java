@@ -72,6 +72,9 @@ public record DeclaredType(
     public static final DeclaredType STRING = simple(Kind.STRING, 0, EMPTY_BYTES);
     public static final DeclaredType TIMESTAMP = simple(Kind.TIMESTAMP, 0, 12);
 
+    /** The only value of a map whose size upstream also knows when it is selected with a dot. */
+    public static final DeclaredType DEVICE_ATTRIBUTE = simple(Kind.DYN, 64, 1);
+
     /** A type without parts. */
     public static DeclaredType simple(Kind kind, long maxElements, long minSize) {
         return new DeclaredType(

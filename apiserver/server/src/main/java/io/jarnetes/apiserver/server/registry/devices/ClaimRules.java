@@ -19,7 +19,6 @@ import tools.jackson.databind.JsonNode;
 public final class ClaimRules {
 
     private static final int MAX_ALTERNATIVES = 8;
-    private static final int MAX_EXPRESSION_BYTES = 10 * 1024;
     private static final String ONE_KIND =
             "exactly one of `exactly` or `firstAvailable` is required";
 
@@ -27,7 +26,7 @@ public final class ClaimRules {
 
     public static void deviceClass(Field object) {
         Field spec = object.at("spec");
-        list(spec.at("selectors"), MAX_ITEMS, ClaimRules::selector);
+        list(spec.at("selectors"), MAX_ITEMS, DeviceSelectors::validate);
         list(spec.at("config"), MAX_ITEMS, DeviceParts::config);
         Field resource = spec.at("extendedResourceName");
         if (resource.set() && !PodParts.isExtended(resource.text())) {
@@ -96,7 +95,7 @@ public final class ClaimRules {
 
     private static void devices(Field request) {
         request.at("deviceClassName").needed(NameRules::dns1123Subdomain);
-        list(request.at("selectors"), MAX_ITEMS, ClaimRules::selector);
+        list(request.at("selectors"), MAX_ITEMS, DeviceSelectors::validate);
         Field mode = request.at("allocationMode");
         mode.is(List.of("All", "ExactCount"));
         if (mode.text().equals("ExactCount")) {
@@ -105,13 +104,6 @@ public final class ClaimRules {
             request.at("count").invalid("must not be specified when allocationMode is 'All'");
         }
         request.at("tolerations").items().forEach(ClaimRules::toleration);
-    }
-
-    private static void selector(Field selector) {
-        if (!selector.at("cel").set()) {
-            selector.at("cel").required("");
-        }
-        selector.at("cel").at("expression").maxBytes(MAX_EXPRESSION_BYTES);
     }
 
     private static void toleration(Field toleration) {
