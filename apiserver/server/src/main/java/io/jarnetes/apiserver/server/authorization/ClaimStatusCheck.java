@@ -87,7 +87,7 @@ public record ClaimStatusCheck(Authorizer authorizer) implements WriteGuard {
         Decision decision = authorizer.authorize(attributes);
         return decision.allowed()
                 ? ""
-                : Forbidden.exception(attributes, decision.reason()).status().message();
+                : Forbidden.exception(attributes, decision.explanation()).status().message();
     }
 
     private static Set<String> changedDrivers(JsonNode devices, JsonNode old) {

@@ -12,6 +12,7 @@ import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -52,7 +53,10 @@ public record ParamsCheck(Registry registry, ServedResources served, Authorizer 
     }
 
     private void policy(UserInfo user, Field kind) {
-        if (!authorizer.authorize(reading(user, "get", kind.value(), ANY, ANY)).allowed()) {
+        Decision decision = authorizer.authorize(reading(user, "get", kind.value(), ANY, ANY));
+        if (decision.failed()) {
+            kind.forbidden(decision.error());
+        } else if (!decision.allowed()) {
             kind.forbidden(
                     "user %s must have \"get\" permission on all objects of the referenced paramKind (kind=%s, apiVersion=%s)"
                             .formatted(
@@ -77,29 +81,34 @@ public record ParamsCheck(Registry registry, ServedResources served, Authorizer 
                         kind,
                         reference.at("namespace").text(),
                         reference.at("name").text());
-        if (authorizer.authorize(reading).allowed()) {
-            return;
+        Decision decision = authorizer.authorize(reading);
+        if (decision.failed()) {
+            reference.forbidden(
+                    (mutating(write) ? "" : "failed to authorize request: ") + decision.error());
+        } else if (!decision.allowed()) {
+            reference.forbidden(refusal(write, reading, policyName, policy));
         }
+    }
+
+    private static String refusal(
+            Write write, Attributes reading, String policyName, @Nullable ObjectNode policy) {
+        JsonNode kind = Trees.at(policy, "spec", "paramKind");
+        String verb = reading.verb();
         String user = shown(reading.user());
         String unknown =
                 " to determine minimum required permissions and "
                         + lacks(user, verb)
                         + " for all groups, versions and resources";
         if (policy == null) {
-            reference.forbidden("unable to get policy " + policyName + unknown);
-        } else if (kind.isObject() && reading.resource().equals(ANY)) {
-            reference.forbidden(
-                    "unable to resolve paramKind &{%s %s}%s"
-                            .formatted(
-                                    Trees.text(kind, "apiVersion"),
-                                    Trees.text(kind, "kind"),
-                                    unknown));
-        } else {
-            // Upstream swaps the two for mutating policies.
-            reference.forbidden(
-                    (mutating(write) ? lacks(verb, user) : lacks(user, verb))
-                            + " on the object referenced by paramRef");
+            return "unable to get policy " + policyName + unknown;
         }
+        if (kind.isObject() && reading.resource().equals(ANY)) {
+            return "unable to resolve paramKind &{%s %s}%s"
+                    .formatted(Trees.text(kind, "apiVersion"), Trees.text(kind, "kind"), unknown);
+        }
+        // Upstream swaps the two for mutating policies.
+        return (mutating(write) ? lacks(verb, user) : lacks(user, verb))
+                + " on the object referenced by paramRef";
     }
 
     private static String lacks(String who, String what) {

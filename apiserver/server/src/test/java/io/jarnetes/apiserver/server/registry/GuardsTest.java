@@ -22,6 +22,7 @@ import io.jarnetes.apiserver.server.registry.kinds.BuiltInRegistry;
 import io.jarnetes.apiserver.server.registry.managedfields.SchemaFieldManager;
 import io.jarnetes.apiserver.server.registry.pods.PodRules;
 import io.jarnetes.apiserver.server.registry.pods.PodWarnings;
+import io.jarnetes.apiserver.server.registry.services.AddressRange;
 import io.jarnetes.apiserver.server.registry.services.ServiceSettings;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.storage.FakeEtcdKv;
@@ -93,7 +94,12 @@ class GuardsTest {
                                 new SchemaFieldManager(schema, codec)),
                         new BuiltInConverter(codec),
                         3600,
-                        ServiceSettings.of(List.of("10.0.0.0/24", "fd00::/112")),
+                        new ServiceSettings(
+                                List.of(
+                                        AddressRange.parse("10.0.0.4/30"),
+                                        AddressRange.parse("fd00::/112")),
+                                30_000,
+                                1),
                         new PodRules(true),
                         SchemaCheck.NONE);
     }
@@ -261,6 +267,19 @@ class GuardsTest {
                                 .list(BOB, ListOptions.ALL)
                                 .items())
                 .hasSize(1);
+    }
+
+    @Test
+    void aFullRangeIsTheServersFault() {
+        String service = "{metadata: {name: NAME}, spec: {type: NodePort, ports: [{port: 80}]}}";
+        with("Service", service.replace("NAME", "a"));
+        assertThatThrownBy(() -> with("Service", service.replace("NAME", "b")))
+                .hasMessage(
+                        "Internal error occurred: failed to allocate a nodePort: range is full");
+        with("Service", "{metadata: {name: c}, spec: {ports: [{port: 80}]}}");
+        assertThatThrownBy(() -> with("Service", service.replace("NAME", "d")))
+                .hasMessage(
+                        "Internal error occurred: failed to allocate a serviceIP for Service \"d\": range is full");
     }
 
     @Test

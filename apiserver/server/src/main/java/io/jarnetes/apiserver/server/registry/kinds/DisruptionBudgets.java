@@ -140,21 +140,23 @@ final class DisruptionBudgets {
 
     private static String why(String name, JsonNode status) {
         JsonNode condition = condition(status);
-        if (condition != null
-                && condition.path("status").asString("").equals("False")
-                && condition.path("reason").asString("").equals("SyncFailed")) {
-            return "The disruption budget "
-                    + name
-                    + " does not allow evicting pods currently because it failed sync: "
-                    + condition.path("message").asString("");
+        String message =
+                Trees.text(condition, "status").equals("False")
+                        ? Trees.text(condition, "message")
+                        : "";
+        String reason = Trees.text(condition, "reason");
+        String refusal =
+                "The disruption budget " + name + " does not allow evicting pods currently";
+        if (!message.isEmpty() && reason.equals("SyncFailed")) {
+            return refusal + " because it failed sync: " + message;
         }
-        return "The disruption budget "
-                + name
-                + " needs "
-                + status.path("desiredHealthy").asLong(0)
-                + " healthy pods and has "
-                + status.path("currentHealthy").asLong(0)
-                + " currently";
+        long desired = status.path("desiredHealthy").asLong(0);
+        long healthy = status.path("currentHealthy").asLong(0);
+        if (healthy <= desired) {
+            return "The disruption budget %s needs %s healthy pods and has %s currently"
+                    .formatted(name, desired, healthy);
+        }
+        return message.isEmpty() ? refusal : refusal + " (" + reason + "): " + message;
     }
 
     static ApiException stillProcessed(String budget) {

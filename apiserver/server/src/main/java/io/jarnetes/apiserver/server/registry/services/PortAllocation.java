@@ -131,6 +131,9 @@ final class PortAllocation {
         if (asked == 0) {
             asked = requested(spec, number(port));
         }
+        if (asked == 0) {
+            throw ApiException.internalError("failed to allocate a nodePort: " + e.getMessage());
+        }
         int index = 0;
         while (spec.path("ports").path(index) != port) {
             index++;

@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.server.registry.Reservation;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -143,10 +144,14 @@ public final class ServiceStrategy implements Strategy {
                 }
                 got.add(asked);
             } catch (AllocationException e) {
-                String text =
-                        asked.isEmpty()
-                                ? "failed to allocate a serviceIP: " + e.getMessage()
-                                : "failed to allocate IP " + asked + ": " + e.getMessage();
+                if (asked.isEmpty()) {
+                    throw ApiException.internalError(
+                            "failed to allocate a serviceIP for Service "
+                                    + GoQuote.of(Meta.name(service))
+                                    + ": "
+                                    + e.getMessage());
+                }
+                String text = "failed to allocate IP " + asked + ": " + e.getMessage();
                 errors.invalid("spec.clusterIPs", spec.path("clusterIPs"), text);
                 return;
             }
