@@ -16,6 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
  * Replays the folders of {@code src/test/testdata/admission}, each with one server, in the format
  * of {@link AdmissionTranscript}. {@code -Dserver=URL} asks another server instead, such as
  * upstream's with the same flags.
+ *
+ * <p>Kubernetes 1.34 gives the same answers, but lacks the warnings about external IPs and CSI
+ * tokens, and adds a diff of its own types when it refuses a node's change of a claim.
  */
 @Timeout(120)
 class AdmissionTranscriptTest {

@@ -4,7 +4,8 @@
  * then, after validation, all of them validate.
  *
  * <p>Invariants: plugins read through {@link io.jarnetes.apiserver.server.admission.Listers} and
- * never call the registry; they change nothing but the object in hand.
+ * never call the registry; they change nothing but the object in hand, the usage of quotas, and
+ * missing namespaces.
  *
  * <p>Threads: called from many threads at once.
  */
