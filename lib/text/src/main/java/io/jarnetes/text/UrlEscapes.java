@@ -58,7 +58,8 @@ final class UrlEscapes {
                 return value;
             }
         }
-        throw new IllegalArgumentException("invalid URL escape " + GoQuote.ofBytes(escape));
+        throw new IllegalArgumentException(
+                "invalid URL escape " + GoQuote.of(escape.getBytes(ISO_8859_1)));
     }
 
     /** A path as it was written if that needs no more escapes, and otherwise escaped anew. */

@@ -18,7 +18,10 @@ final class CurvePoints {
 
     /** The generator of a curve, times {@code factor}, by doubling and adding. */
     static ECPoint multiply(ECParameterSpec curve, BigInteger factor) {
-        BigInteger prime = ((ECFieldFp) curve.getCurve().getField()).getP();
+        if (!(curve.getCurve().getField() instanceof ECFieldFp field)) {
+            throw new IllegalArgumentException("its elliptic curve isn't supported");
+        }
+        BigInteger prime = field.getP();
         BigInteger a = curve.getCurve().getA();
         ECPoint sum = ECPoint.POINT_INFINITY;
         for (int bit = factor.bitLength() - 1; bit >= 0; bit--) {

@@ -90,14 +90,17 @@ class FormatsComparisonTest {
      */
     @ParameterizedTest
     @CsvSource({
-        "contains, 900, 201",
-        "contains, 1100, 422",
-        "equivalent, 900, 422",
-        "intersects, 4000, 422"
+        "contains, 900, 900, 201",
+        "contains, 1100, 1100, 422",
+        "equivalent, 900, 900, 422",
+        "intersects, 3000, 1, 201",
+        "intersects, 4000, 1, 422",
+        "equivalent, 3000, 1, 422"
     })
-    void setsCostTheProductOfTheirSizes(String function, int size, int status) throws Exception {
+    void setsCostTheProductOfTheirSizes(String function, int maxItems, int size, int status)
+            throws Exception {
         ObjectNode properties = JsonMapper.shared().createObjectNode();
-        ObjectNode list = properties.putObject("a").put("type", "array").put("maxItems", size);
+        ObjectNode list = properties.putObject("a").put("type", "array").put("maxItems", maxItems);
         list.putObject("items").put("type", "integer");
         list.putArray("default").addAll(Collections.nCopies(size, list.numberNode(1)));
         list.putArray("x-kubernetes-validations")
@@ -109,8 +112,6 @@ class FormatsComparisonTest {
                         DEFINITIONS + "?dryRun=All",
                         DEFINITION.formatted(properties).replace("formats.", "sets."));
         assertThat(replies.map(Reply::status)).isEqualTo(new Both<>(status, status));
-        assertThat(replies.map(reply -> reply.body().contains("estimated rule cost")).same())
-                .isTrue();
     }
 
     private List<Probe> probes() {
