@@ -78,15 +78,28 @@ public final class PodResources {
         return held;
     }
 
-    /**
-     * The most that is needed at one time. An init container runs beside the sidecars before it,
-     * and the containers beside all sidecars. The pod's own amounts replace the result.
-     */
+    /** What the containers of a pod's spec ask for together, whatever the pod's own amounts are. */
+    public static Map<String, Quantity> ofContainers(JsonNode spec, String kind) {
+        return peak(spec, kind, container -> quantities(container, "resources", kind));
+    }
+
+    /** The pod's own amounts replace those of its containers. */
     private static Map<String, Quantity> total(
             JsonNode pod, String kind, Function<JsonNode, Map<String, Quantity>> lasting) {
+        Map<String, Quantity> total = peak(pod.path("spec"), kind, lasting);
+        total.putAll(own(pod, kind));
+        return total;
+    }
+
+    /**
+     * The most that is needed at one time. An init container runs beside the sidecars before it,
+     * and the containers beside all sidecars.
+     */
+    private static Map<String, Quantity> peak(
+            JsonNode spec, String kind, Function<JsonNode, Map<String, Quantity>> lasting) {
         Map<String, Quantity> sidecars = new TreeMap<>();
         Map<String, Quantity> peak = new TreeMap<>();
-        for (JsonNode container : Trees.at(pod, "spec", "initContainers")) {
+        for (JsonNode container : spec.path("initContainers")) {
             if (Trees.text(container, "restartPolicy").equals("Always")) {
                 add(sidecars, lasting.apply(container));
             } else {
@@ -96,10 +109,9 @@ public final class PodResources {
             }
         }
         Map<String, Quantity> total = new TreeMap<>();
-        Trees.at(pod, "spec", "containers").forEach(each -> add(total, lasting.apply(each)));
+        spec.path("containers").forEach(each -> add(total, lasting.apply(each)));
         add(total, sidecars);
         raise(total, peak);
-        total.putAll(own(pod, kind));
         return total;
     }
 

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.schema.defaults;
 
+import io.jarnetes.kubemodel.PodResources;
 import io.jarnetes.kubemodel.Trees;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
@@ -42,7 +43,7 @@ final class PodRules {
             return;
         }
         ObjectNode resources = Trees.child(spec, "resources");
-        ContainerTotals.of(spec, "limits")
+        PodResources.ofContainers(spec, "limits")
                 .forEach((name, total) -> {
                     if (name.startsWith("hugepages-")
                             && !resources.path("requests").has(name)
@@ -70,7 +71,7 @@ final class PodRules {
         }
         ObjectNode resources = Trees.child(spec, "resources");
         ObjectNode requests = Trees.child(resources, "requests");
-        ContainerTotals.of(spec, "requests")
+        PodResources.ofContainers(spec, "requests")
                 .forEach((name, total) -> {
                     if (!requests.has(name) && (name.equals("cpu") || name.equals("memory"))) {
                         requests.put(name, total.text());

@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
-import io.jarnetes.apiserver.schema.defaults.ContainerTotals;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
+import io.jarnetes.kubemodel.PodResources;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
@@ -100,7 +100,7 @@ final class ResourceRules {
 
     /** The pod's amounts must cover those of its containers; of the limits only huge pages. */
     private static void covers(JsonNode spec, Field resources, String kind) {
-        ContainerTotals.of(spec, kind)
+        PodResources.ofContainers(spec, kind)
                 .forEach((name, sum) -> {
                     Field whole = resources.at(kind).key(name);
                     if ((kind.equals("requests") || isHuge(name))
@@ -225,7 +225,7 @@ final class ResourceRules {
             if (!OF_CONTAINERS.contains(name) && !isHuge(name)) {
                 errors.invalid(at, name, "must be a standard resource for containers");
             }
-        } else if (!NameRules.isNativeResource(name) && !isExtended(name)) {
+        } else if (PodResources.extended(name) && !isExtended(name)) {
             errors.invalid(at, name, "doesn't follow extended resource name standard");
         }
     }
@@ -263,7 +263,7 @@ final class ResourceRules {
     }
 
     static boolean overcommits(String name) {
-        return NameRules.isNativeResource(name) && !isHuge(name);
+        return !PodResources.extended(name) && !isHuge(name);
     }
 
     private static boolean isCompute(String name) {
@@ -275,7 +275,7 @@ final class ResourceRules {
     }
 
     static boolean isExtended(String name) {
-        return !NameRules.isNativeResource(name)
+        return PodResources.extended(name)
                 && !name.startsWith("requests.")
                 && NameRules.qualifiedName("requests." + name).isEmpty();
     }

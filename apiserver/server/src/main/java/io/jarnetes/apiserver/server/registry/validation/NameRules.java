@@ -230,11 +230,6 @@ public final class NameRules {
                                 "*.example.com"));
     }
 
-    /** Whether Kubernetes itself defines the resource with this name. */
-    public static boolean isNativeResource(String name) {
-        return !name.contains("/") || name.contains("kubernetes.io/");
-    }
-
     /** The name of a port. */
     public static List<String> portName(String port) {
         List<String> errors = new ArrayList<>();
@@ -303,15 +298,5 @@ public final class NameRules {
      */
     private static Pattern dotted(String prefix, String label) {
         return Pattern.compile(prefix + label + "(?:\\." + label + ")*+");
-    }
-
-    /** An IP address of either family, as the formats of schemas accept it. */
-    public static List<String> ip(String value) {
-        return IpAddress.bytes(value) != null ? List.of() : AddressRules.ip(value);
-    }
-
-    /** A network of either family, as the formats of schemas accept it. */
-    public static List<String> cidr(String value) {
-        return AddressRules.cidr(value).stream().filter(why -> why.contains("valid CIDR")).toList();
     }
 }

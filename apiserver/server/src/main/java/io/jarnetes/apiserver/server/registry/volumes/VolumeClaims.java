@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.kubemodel.PodResources;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
@@ -210,7 +211,7 @@ public final class VolumeClaims {
     private static boolean resource(String name, Field map) {
         List<String> complaints = NameRules.qualifiedName(name);
         map.errors().invalid(map.path(), name, complaints);
-        if (complaints.isEmpty() && NameRules.isNativeResource(name) && !name.equals("storage")) {
+        if (complaints.isEmpty() && !PodResources.extended(name) && !name.equals("storage")) {
             map.errors().notSupported(map.path(), name, List.of("storage"));
             return false;
         }
