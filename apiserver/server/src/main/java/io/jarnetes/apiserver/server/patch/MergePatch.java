@@ -38,10 +38,24 @@ public final class MergePatch {
                                 : JsonNodeFactory.instance.objectNode();
                 merged.set(entry.getKey(), merge(under, inner));
             } else {
-                merged.set(entry.getKey(), value.deepCopy());
+                JsonNode copy = value.deepCopy();
+                if (!merged.path(entry.getKey()).isObject()) {
+                    removeNullFields(copy);
+                }
+                merged.set(entry.getKey(), copy);
             }
         }
         ListOrder.sortFields(merged);
         return merged;
+    }
+
+    /** Unlike the RFC, upstream removes them inside a list too, unless that replaces an object. */
+    private static void removeNullFields(JsonNode value) {
+        if (value instanceof ObjectNode object) {
+            object.removeNulls();
+        }
+        for (JsonNode child : value) {
+            removeNullFields(child);
+        }
     }
 }
