@@ -1,0 +1,40 @@
+package io.jarnetes.apiserver.server.jsonpath;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.jarnetes.text.GoQuote;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Strings in single or double quotes, with Go's escapes. */
+public final class QuotedText {
+
+    private static final Pattern SPECIAL = Pattern.compile("\\\\.|\"");
+
+    private QuotedText() {}
+
+    /**
+     * @param inside what stands between the quotes
+     * @return null if it has an invalid escape
+     */
+    public static @Nullable String of(String inside) {
+        String escaped =
+                SPECIAL.matcher(inside)
+                        .replaceAll(found ->
+                                switch (found.group()) {
+                                    case "\\'" -> "'";
+                                    case "\"" -> Matcher.quoteReplacement("\\\"");
+                                    default -> "$0";
+                                });
+        String bytes =
+                GoQuote.unquote(
+                        '"'
+                                + new String(escaped.getBytes(UTF_8), StandardCharsets.ISO_8859_1)
+                                + '"');
+        return bytes == null
+                ? null
+                : new String(bytes.getBytes(StandardCharsets.ISO_8859_1), UTF_8);
+    }
+}
