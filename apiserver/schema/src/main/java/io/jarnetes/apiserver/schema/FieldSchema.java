@@ -35,12 +35,6 @@ public record FieldSchema(
         @Nullable String patchMergeKey,
         @Nullable String defaultValue) {
 
-    /**
-     * The {@link #ref} of an {@link ScalarType#ANY} value whose fields server-side apply tells
-     * apart.
-     */
-    public static final String UNTYPED = "*";
-
     public FieldSchema {
         mapKeys = List.copyOf(mapKeys);
         patchStrategy = List.copyOf(patchStrategy);
@@ -48,18 +42,7 @@ public record FieldSchema(
 
     /** A field of a type that has no protobuf form. */
     public static FieldSchema custom(String name, Shape shape, ScalarType type, String ref) {
-        return custom(name, shape, type, ref, ListType.NONE, List.of(), false);
-    }
 
-    /** The same, with the settings that server-side apply needs. */
-    public static FieldSchema custom(
-            String name,
-            Shape shape,
-            ScalarType type,
-            String ref,
-            ListType listType,
-            List<String> mapKeys,
-            boolean atomic) {
         return new FieldSchema(
                 name,
                 shape,
@@ -68,21 +51,12 @@ public record FieldSchema(
                 0,
                 false,
                 Presence.POINTER,
-                listType,
-                mapKeys,
-                atomic,
+                ListType.NONE,
+                List.of(),
+                false,
                 List.of(),
                 null,
                 null);
-    }
-
-    /**
-     * Whether the schema doesn't know the fields of a value.
-     *
-     * @param item whether the value is an item of this list or map, not the field itself
-     */
-    public boolean isUntyped(boolean item) {
-        return ref.equals(UNTYPED) && (item || shape == Shape.SINGLE);
     }
 
     /** One value, a list of values, a map from strings to values. */

@@ -28,6 +28,7 @@ import java.util.Optional;
  * @param served whether the version is on without {@code --runtime-config}
  * @param custom whether a CustomResourceDefinition declares it
  * @param deprecation what clients of this version are warned of; empty for nothing
+ * @param listKind the kind of its lists
  */
 public record ResourceDefinition(
         String group,
@@ -44,13 +45,50 @@ public record ResourceDefinition(
         GroupVersionKind stored,
         boolean served,
         boolean custom,
-        String deprecation) {
+        String deprecation,
+        String listKind) {
 
     public ResourceDefinition {
         verbs = List.copyOf(verbs);
         shortNames = List.copyOf(shortNames);
         categories = List.copyOf(categories);
         subresources = List.copyOf(subresources);
+    }
+
+    /** A resource whose lists have the usual kind. */
+    public ResourceDefinition(
+            String group,
+            String version,
+            String plural,
+            String kind,
+            String singular,
+            boolean namespaced,
+            List<String> verbs,
+            List<String> shortNames,
+            List<String> categories,
+            List<Subresource> subresources,
+            String storagePrefix,
+            GroupVersionKind stored,
+            boolean served,
+            boolean custom,
+            String deprecation) {
+        this(
+                group,
+                version,
+                plural,
+                kind,
+                singular,
+                namespaced,
+                verbs,
+                shortNames,
+                categories,
+                subresources,
+                storagePrefix,
+                stored,
+                served,
+                custom,
+                deprecation,
+                kind + "List");
     }
 
     static String singularOf(String kind) {

@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.schema;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -64,10 +65,10 @@ public final class ResourceTable {
     }
 
     /**
-     * This table followed by further resources, such as custom ones. A group that is already in it
-     * gets its new versions last.
+     * This table with further resources, such as custom ones. Groups, and the versions of each, are
+     * sorted by their priority and then by their name.
      *
-     * @param more groups with all their versions, in order
+     * @param more groups with their versions; a group may occur several times
      * @param definitions their resources, in order
      */
     public ResourceTable plus(
@@ -75,11 +76,16 @@ public final class ResourceTable {
         Map<String, ApiGroup> merged = new java.util.LinkedHashMap<>();
         groups.forEach(g -> merged.put(g.name(), g));
         for (ApiGroup group : more) {
-            merged.merge(group.name(), group, ResourceTable::join);
+            merged.put(group.name(), join(merged.getOrDefault(group.name(), group), group));
         }
         List<ResourceDefinition> joined = new ArrayList<>(all);
         joined.addAll(definitions);
-        return new ResourceTable(List.copyOf(merged.values()), joined);
+        Comparator<ApiGroup> order =
+                Comparator.comparing((ApiGroup group) -> group.name().isEmpty())
+                        .thenComparingInt(ApiGroup::priorityMinimum)
+                        .reversed()
+                        .thenComparing(ApiGroup::name);
+        return new ResourceTable(merged.values().stream().sorted(order).toList(), joined);
     }
 
     private static ApiGroup join(ApiGroup here, ApiGroup more) {
@@ -87,7 +93,12 @@ public final class ResourceTable {
         more.versions().stream()
                 .filter(v -> versions.stream().noneMatch(w -> w.version().equals(v.version())))
                 .forEach(versions::add);
-        return new ApiGroup(here.name(), here.priorityMinimum(), versions);
+        versions.sort(
+                Comparator.comparingInt(ApiGroup.ApiVersion::priority)
+                        .reversed()
+                        .thenComparing(ApiGroup.ApiVersion::version, VersionOrder.PREFERRED_FIRST));
+        return new ApiGroup(
+                here.name(), Math.max(here.priorityMinimum(), more.priorityMinimum()), versions);
     }
 
     /** The core group first, then in the order of {@code /apis}. */

@@ -5,7 +5,6 @@ import dagger.Module;
 import dagger.Provides;
 import dagger.multibindings.ElementsIntoSet;
 import dagger.multibindings.IntoSet;
-import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.schema.defaults.Defaulting;
 import io.jarnetes.apiserver.server.admission.AdmissionChain;
@@ -105,11 +104,8 @@ interface AdmissionModule {
     @Provides
     @IntoSet
     static AdmissionPlugin mutatingPolicies(
-            Policies policies,
-            @Served TreeCodec codec,
-            Defaulting defaulting,
-            @Served Schema schema) {
-        return policies.mutating(new Patches(codec, defaulting, new Overlay(schema)));
+            Policies policies, @Served TreeCodec codec, Defaulting defaulting, Overlay overlay) {
+        return policies.mutating(new Patches(codec, defaulting, overlay));
     }
 
     @Provides

@@ -19,6 +19,7 @@ import io.jarnetes.apiserver.server.registry.Served;
 import io.jarnetes.apiserver.server.registry.ServedResources;
 import io.jarnetes.apiserver.server.registry.conversion.BuiltInConverter;
 import io.jarnetes.apiserver.server.registry.kinds.BuiltInRegistry;
+import io.jarnetes.apiserver.server.registry.managedfields.ManagedKinds;
 import io.jarnetes.apiserver.server.registry.managedfields.SchemaFieldManager;
 import io.jarnetes.apiserver.server.registry.pods.PodRules;
 import io.jarnetes.apiserver.server.registry.services.AddressRange;
@@ -137,7 +138,8 @@ interface StorageModule {
             ResourceTable table,
             Storage storage,
             Environment environment,
-            BuiltInConverter converter) {
+            BuiltInConverter converter,
+            TreeCodec codec) {
         ApiServerConfig.Network network = config.network();
         return BuiltInRegistry.create(
                 table,
@@ -150,7 +152,7 @@ interface StorageModule {
                         network.nodePortBase(),
                         network.nodePortCount()),
                 new PodRules(network.allowPrivileged()),
-                DefaultsCheck::check);
+                DefaultsCheck.with(codec));
     }
 
     @Provides
@@ -174,5 +176,10 @@ interface StorageModule {
     @Served
     static Schema servedSchema(CustomResources customs) {
         return customs.types();
+    }
+
+    @Provides
+    static ManagedKinds managedKinds(CustomResources customs) {
+        return customs.managedKinds();
     }
 }

@@ -78,7 +78,7 @@ final class Problems {
         for (int i = 0; i < depth; i++) {
             switch (path[i]) {
                 case Integer place -> text.append('[').append(place).append(']');
-                case Key key -> text.append('.').append(key.name());
+                case Key key -> text.append(text.isEmpty() ? "" : ".").append(key.name());
                 default -> text.append(text.isEmpty() ? "" : ".").append(path[i]);
             }
         }

@@ -200,24 +200,19 @@ final class SchemaCodec implements TreeCodec {
     /** Custom resources keep every field; their keys are sorted, as Go's maps are. */
     private ObjectNode custom(ObjectNode object, Converter converter, Problems problems)
             throws DecodeException {
-        checkDoubles(object);
-        ObjectNode sorted = (ObjectNode) GoJson.sorted(object);
+        ObjectNode sorted = (ObjectNode) GoJson.sorted(GoNumbers.of(object));
         if (sorted.get("metadata") instanceof ObjectNode metadata) {
-            problems.enter("metadata");
+            problems.enterKey("metadata");
             ObjectNode typed = converter.struct(schema.require(OBJECT_META), metadata);
             problems.leave();
             sorted.set("metadata", GoJson.sorted(typed));
+        } else if (sorted.hasNonNull("metadata")) {
+            throw new DecodeException(
+                    "json: cannot unmarshal "
+                            + goName(sorted.get("metadata"))
+                            + " into Go value of type v1.ObjectMeta");
         }
         return sorted;
-    }
-
-    private static void checkDoubles(JsonNode tree) throws DecodeException {
-        if (tree.isBigDecimal()) {
-            Scalars.finite(tree);
-        }
-        for (JsonNode child : tree) {
-            checkDoubles(child);
-        }
     }
 
     @Override

@@ -2,10 +2,6 @@ package io.jarnetes.apiserver.server.customresources;
 
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.ApiStatus;
-import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.reviews.HookClients;
 import io.jarnetes.apiserver.server.reviews.HookException;
 import io.jarnetes.apiserver.server.tree.Meta;
@@ -16,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -30,7 +25,6 @@ record ConversionHook(JsonNode configuration, HookClients clients) {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final List<String> REVIEWS = List.of("v1", "v1beta1");
-    private static final List<String> CHANGEABLE = List.of("labels", "annotations");
 
     /**
      * Converts all objects that have another version by a single call.
@@ -49,10 +43,10 @@ record ConversionHook(JsonNode configuration, HookClients clients) {
         try {
             converted = ask(sent, to);
         } catch (HookException e) {
-            throw failure(about + " failed: " + e.getMessage());
+            throw ApiException.unclassified(about + " failed: " + e.getMessage());
         }
         if (converted.size() != sent.size()) {
-            throw failure(
+            throw ApiException.unclassified(
                     about + " returned " + converted.size() + " objects, expected " + sent.size());
         }
         List<ObjectNode> result = new ArrayList<>();
@@ -115,75 +109,21 @@ record ConversionHook(JsonNode configuration, HookClients clients) {
         return Trees.items(response, "convertedObjects");
     }
 
-    /**
-     * The converted object with the original's metadata, of which the webhook may change only
-     * labels and annotations.
-     */
     private static ObjectNode checked(
             ObjectNode original, JsonNode answer, GroupVersionKind to, String about) {
-        ObjectNode converted = (ObjectNode) answer;
-        GroupVersionKind found = GroupVersionKind.of(converted);
-        if (!found.groupVersion().equals(to.groupVersion())) {
-            throw failure(
-                    about
-                            + " returned invalid object at index 0: invalid groupVersion (expected "
-                            + to.groupVersion()
-                            + ", received "
-                            + found.groupVersion()
-                            + ")");
+        if (!(answer instanceof ObjectNode object) || Trees.text(object, "kind").isEmpty()) {
+            throw ApiException.unclassified("Object 'Kind' is missing in '" + answer + "'");
         }
-        if (!found.kind().equals(to.kind())) {
-            throw failure(
-                    about
-                            + " returned invalid object at index 0: invalid kind (expected "
-                            + to.kind()
-                            + ", received "
-                            + found.kind()
-                            + ")");
-        }
-        for (String field : List.of("name", "namespace", "uid")) {
-            String before = Trees.text(original, "metadata", field);
-            String after = Trees.text(converted, "metadata", field);
-            if (!before.equals(after)) {
-                throw failure(
-                        about
-                                + " returned invalid object: must have the same "
-                                + (field.equals("uid") ? "UID" : field)
-                                + ": "
-                                + before
-                                + " != "
-                                + after);
-            }
-        }
-        if (!(converted.get("metadata") instanceof ObjectNode given)) {
-            throw failure(
-                    about + " returned invalid metadata: missing metadata in converted object");
-        }
-        ObjectNode metadata = Meta.of(original).deepCopy();
-        for (String field : CHANGEABLE) {
-            JsonNode value = given.get(field);
-            if (value == null || value.isNull()) {
-                metadata.remove(field);
-            } else {
-                metadata.set(field, value);
-            }
-        }
-        FieldErrors errors = new FieldErrors();
-        MetaValidation.labels(Trees.map(metadata.path("labels")), "metadata.labels", errors);
-        if (!errors.isEmpty()) {
-            throw failure(
-                    about
-                            + " returned invalid metadata: "
-                            + errors.all().stream()
-                                    .map(FieldError::toString)
-                                    .collect(Collectors.joining(", ")));
-        }
-        converted.set("metadata", metadata);
-        return converted;
+        ConvertedObject converted = new ConvertedObject(original, object);
+        refuse(about + " returned invalid object at index 0: ", converted.wrongType(to));
+        refuse(about + " returned invalid object: ", converted.wrongIdentity());
+        refuse(about + " returned invalid metadata: ", converted.wrongMetadata());
+        return converted.restored();
     }
 
-    /** Upstream reports these errors without a reason. */
-    private static ApiException failure(String message) {
-        return new ApiException(new ApiStatus(500, "", message, null));
+    private static void refuse(String sentence, String why) {
+        if (!why.isEmpty()) {
+            throw ApiException.unclassified(sentence + why);
+        }
     }
 }

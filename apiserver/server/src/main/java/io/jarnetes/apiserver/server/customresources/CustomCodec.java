@@ -5,11 +5,11 @@ import io.jarnetes.apiserver.schema.codec.DecodeException;
 import io.jarnetes.apiserver.schema.codec.Decoded;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
-import io.jarnetes.apiserver.server.customresources.schema.Pruning;
+import io.jarnetes.apiserver.server.customresources.schema.EmbeddedObjects;
 import io.jarnetes.apiserver.server.customresources.schema.SchemaDefaults;
-import io.jarnetes.apiserver.server.customresources.schema.StructuralSchema;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.server.errors.FieldErrors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -21,9 +21,9 @@ import tools.jackson.databind.node.ObjectNode;
  * A codec that also knows the fields of custom resources. It drops and reports all others, as for
  * built-in kinds.
  *
- * @param schemas the schema of a custom kind; null for other kinds
+ * @param versions the version of a custom kind; null for other kinds
  */
-record CustomCodec(TreeCodec codec, Function<GroupVersionKind, @Nullable StructuralSchema> schemas)
+record CustomCodec(TreeCodec codec, Function<GroupVersionKind, @Nullable CustomVersion> versions)
         implements TreeCodec {
 
     @Override
@@ -42,9 +42,9 @@ record CustomCodec(TreeCodec codec, Function<GroupVersionKind, @Nullable Structu
         return checked(codec.decode(body, type, expected, alike), expected);
     }
 
-    private Decoded checked(Decoded decoded, GroupVersionKind expected) {
+    private Decoded checked(Decoded decoded, GroupVersionKind expected) throws DecodeException {
         GroupVersionKind found = GroupVersionKind.of(decoded.object());
-        if (schemas.apply(expected) != null && !found.kind().equals(expected.kind())) {
+        if (versions.apply(expected) != null && !found.kind().equals(expected.kind())) {
             throw ApiException.invalid(
                     found.group(),
                     found.kind(),
@@ -61,15 +61,19 @@ record CustomCodec(TreeCodec codec, Function<GroupVersionKind, @Nullable Structu
         return pruned(codec.decode(tree, expected));
     }
 
-    private Decoded pruned(Decoded decoded) {
+    private Decoded pruned(Decoded decoded) throws DecodeException {
         ObjectNode object = decoded.object();
-        StructuralSchema schema = schemas.apply(GroupVersionKind.of(object));
-        if (schema == null) {
+        CustomVersion version = versions.apply(GroupVersionKind.of(object));
+        if (version == null) {
             return decoded;
         }
+        FieldErrors found = version.prune(object, new EmbeddedObjects(codec));
+        if (!found.isEmpty()) {
+            throw new DecodeException(found.all().getFirst().toString());
+        }
         List<String> errors = new ArrayList<>(decoded.strictErrors());
-        Pruning.prune(object, schema).forEach(path -> errors.add("unknown field \"" + path + '"'));
-        SchemaDefaults.apply(object, schema);
+        errors.addAll(found.warnings());
+        SchemaDefaults.apply(object, version.schema());
         return new Decoded(object, errors);
     }
 

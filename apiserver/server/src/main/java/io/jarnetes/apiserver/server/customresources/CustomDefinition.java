@@ -5,10 +5,13 @@ import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.Subresource;
+import io.jarnetes.apiserver.schema.VersionOrder;
 import io.jarnetes.apiserver.server.customresources.schema.StructuralSchema;
+import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -49,15 +52,30 @@ record CustomDefinition(
         String group = spec.path("group").asString("");
         List<CustomVersion> versions = new ArrayList<>();
         for (JsonNode version : spec.path("versions")) {
-            versions.add(CustomVersion.read(version, deprecation(spec, version)));
+            versions.add(
+                    CustomVersion.read(
+                            version,
+                            !Trees.flag(spec, "preserveUnknownFields"),
+                            deprecation(spec, version)));
         }
         versions.sort(Comparator.comparing(CustomVersion::name, VersionOrder.PREFERRED_FIRST));
         return new CustomDefinition(
                 group,
                 spec.path("scope").asString("").equals("Namespaced"),
-                spec.path("names"),
+                servedNames(definition),
                 List.copyOf(versions),
                 spec.path("conversion"));
+    }
+
+    /** The names under which it is served. Those that another definition has aren't accepted. */
+    static JsonNode servedNames(ObjectNode definition) {
+        JsonNode wanted = definition.path("spec").path("names");
+        JsonNode accepted = definition.path("status").path("acceptedNames");
+        // The plural is part of the keys in etcd, so a write to the status must not change it.
+        boolean same =
+                Stream.of("plural", "kind")
+                        .allMatch(name -> wanted.path(name).equals(accepted.path(name)));
+        return same ? accepted : wanted;
     }
 
     /**
@@ -140,6 +158,7 @@ record CustomDefinition(
                 kind(stored()),
                 true,
                 true,
-                version.deprecation());
+                version.deprecation(),
+                name("listKind"));
     }
 }

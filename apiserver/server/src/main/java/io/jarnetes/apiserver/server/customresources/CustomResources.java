@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.schema.defaults.Defaulting;
+import io.jarnetes.apiserver.server.customresources.schema.EmbeddedObjects;
 import io.jarnetes.apiserver.server.customresources.schema.SchemaDefaults;
 import io.jarnetes.apiserver.server.customresources.schema.StructuralSchema;
 import io.jarnetes.apiserver.server.endpoints.encoding.TablePrinter;
@@ -19,6 +20,8 @@ import io.jarnetes.apiserver.server.registry.Environment;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.ServedResources;
 import io.jarnetes.apiserver.server.registry.conversion.BuiltInConverter;
+import io.jarnetes.apiserver.server.registry.managedfields.BuiltInKinds;
+import io.jarnetes.apiserver.server.registry.managedfields.ManagedKinds;
 import io.jarnetes.apiserver.server.registry.managedfields.SchemaFieldManager;
 import io.jarnetes.apiserver.server.reviews.HookClients;
 import io.jarnetes.apiserver.server.storage.Storage;
@@ -54,7 +57,8 @@ public final class CustomResources implements ServedResources, AutoCloseable {
     private final Environment environment;
     private final CustomTypes types;
     private final HookClients hooks;
-    private final VersionConverter converter;
+    private final CustomConverter converter;
+    private final ManagedKinds managed;
     private final InstanceCleanup cleanup;
     private final DefinitionController controller;
     private final Supervisor supervisor;
@@ -89,14 +93,17 @@ public final class CustomResources implements ServedResources, AutoCloseable {
         this.log = log;
         this.served = new ServedKinds(builtIn, Map.of(), Map.of());
         Defaulting defaulting = object -> SchemaDefaults.apply(object, schemaOf(object));
-        this.types = new CustomTypes(schema, kind -> served.versions().get(kind));
+        this.types = new CustomTypes(schema, this::versionOf);
+        EmbeddedObjects embedded = new EmbeddedObjects(codec);
         this.hooks = hooks;
         this.converter =
                 new CustomConverter(
                         kind -> served.definitions().get(kind),
-                        this::schemaOf,
+                        this::versionOf,
+                        embedded,
                         hooks,
                         new BuiltInConverter(codec));
+        this.managed = new CustomKinds(new BuiltInKinds(schema, codec), this::versionOf, converter);
         CustomStores stores =
                 new CustomStores(
                         storage,
@@ -105,8 +112,9 @@ public final class CustomResources implements ServedResources, AutoCloseable {
                                 environment.clock(),
                                 environment.random(),
                                 defaulting,
-                                new SchemaFieldManager(types, codec)),
-                        converter);
+                                new SchemaFieldManager(managed, codec)),
+                        converter,
+                        embedded);
         DefinitionWriter writer = new DefinitionWriter(registry, DEFINITIONS);
         this.cleanup = new InstanceCleanup(registry, writer, environment::now, log);
         InstalledDefinitions installed =
@@ -168,9 +176,14 @@ public final class CustomResources implements ServedResources, AutoCloseable {
                 "the request has been made before all known HTTP paths have been installed, please try again");
     }
 
-    /** The types of everything that is served now, for server-side apply. */
+    /** The types of everything that is served now, for checking the expressions of policies. */
     public Schema types() {
         return types;
+    }
+
+    /** Everything that is served now, for server-side apply. */
+    public ManagedKinds managedKinds() {
+        return managed;
     }
 
     /** Converts between the versions of everything that is served now. */
@@ -180,7 +193,7 @@ public final class CustomResources implements ServedResources, AutoCloseable {
 
     /** The given codec, extended by the fields of custom resources. */
     public TreeCodec codec(TreeCodec codec) {
-        return new CustomCodec(codec, this::schemaOf);
+        return new CustomCodec(codec, this::versionOf);
     }
 
     /** OpenAPI 3 of everything that is served now. */
@@ -206,12 +219,12 @@ public final class CustomResources implements ServedResources, AutoCloseable {
     }
 
     private @Nullable StructuralSchema schemaOf(ObjectNode object) {
-        return schemaOf(GroupVersionKind.of(object));
+        CustomVersion version = versionOf(GroupVersionKind.of(object));
+        return version == null ? null : version.schema();
     }
 
-    private @Nullable StructuralSchema schemaOf(GroupVersionKind kind) {
-        CustomVersion version = served.versions().get(kind);
-        return version == null ? null : version.schema();
+    private @Nullable CustomVersion versionOf(GroupVersionKind kind) {
+        return served.versions().get(kind);
     }
 
     @Override

@@ -2,8 +2,7 @@ package io.jarnetes.apiserver.server.customresources;
 
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
-import io.jarnetes.apiserver.server.customresources.schema.Pruning;
-import io.jarnetes.apiserver.server.customresources.schema.SchemaDefaults;
+import io.jarnetes.apiserver.server.customresources.schema.EmbeddedObjects;
 import io.jarnetes.apiserver.server.registry.Environment;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.Store;
@@ -16,12 +15,12 @@ import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
 import io.jarnetes.apiserver.server.storage.ResourceStorage;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
+import io.jarnetes.kubemodel.Trees;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Adds the stores of custom resources to the registry, and removes them. */
 final class CustomStores {
@@ -30,6 +29,7 @@ final class CustomStores {
     private final Registry registry;
     private final Environment environment;
     private final VersionConverter converter;
+    private final EmbeddedObjects embedded;
     private final Map<CustomDefinition, ResourceStorage> open = new HashMap<>();
     private final Set<GroupResource> terminating = ConcurrentHashMap.newKeySet();
 
@@ -37,7 +37,9 @@ final class CustomStores {
             Storage storage,
             Registry registry,
             Environment environment,
-            VersionConverter converter) {
+            VersionConverter converter,
+            EmbeddedObjects embedded) {
+        this.embedded = embedded;
         this.converter = converter;
         this.storage = storage;
         this.registry = registry;
@@ -63,7 +65,7 @@ final class CustomStores {
                         definition.group() + "/" + definition.name("plural"),
                         kind,
                         kind,
-                        reader(definition));
+                        new StoredForm(definition, embedded));
         for (CustomVersion version : definition.versions()) {
             if (version.served() || version.stored()) {
                 install(definition, version, objects.in(definition.kind(version), kind, converter));
@@ -86,15 +88,22 @@ final class CustomStores {
                 new GenericStore(
                         info,
                         new CustomStrategy(
-                                version::schema,
-                                version.scale(),
+                                version,
+                                embedded,
                                 () -> terminating.contains(definition.resource())),
                         environment,
                         objects,
                         0);
         register(definition, version, "", store);
         if (version.status()) {
-            register(definition, version, "status", StatusStore.status(store));
+            register(
+                    definition,
+                    version,
+                    "status",
+                    new StatusStore(
+                            store,
+                            "status",
+                            (_, object, old) -> CustomStrategy.onlyStatus(object, old)));
         }
         CustomVersion.Scale scale = version.scale();
         if (scale != null) {
@@ -111,39 +120,11 @@ final class CustomStores {
         }
     }
 
-    /**
-     * Objects read from etcd keep their version until somebody asks for another. They get the
-     * defaults of the current schema, and lose the fields that it no longer has.
-     */
-    private static VersionConverter reader(CustomDefinition definition) {
-        return (object, to) -> {
-            String found = GroupVersionKind.of(object).version();
-            CustomVersion version =
-                    definition.versions().stream()
-                            .filter(each -> each.name().equals(found))
-                            .findFirst()
-                            .orElseGet(definition::stored);
-            ObjectNode read = VersionConverter.SAME_SHAPE.convert(object, definition.kind(version));
-            Pruning.prune(read, version.schema());
-            SchemaDefaults.apply(read, version.schema());
-            return read;
-        };
-    }
-
     private static ScaleStore scale(GenericStore store, CustomVersion.Scale scale) {
         ScaleStore.Replicas replicas =
                 new ScaleStore.Replicas(names(scale.specReplicas()), names(scale.statusReplicas()));
-        JsonPath selector = JsonPath.parse(scale.selector());
-        return new ScaleStore(
-                store,
-                replicas,
-                object ->
-                        scale.selector().isEmpty()
-                                ? ""
-                                : selector.find(object).stream()
-                                        .findFirst()
-                                        .map(JsonPath::text)
-                                        .orElse(""));
+        String[] selector = names(scale.selector()).toArray(String[]::new);
+        return new ScaleStore(store, replicas, object -> Trees.text(object, selector));
     }
 
     /** The fields of a path such as {@code .spec.replicas}. */

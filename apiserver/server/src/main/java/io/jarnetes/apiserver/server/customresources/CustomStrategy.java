@@ -1,31 +1,37 @@
 package io.jarnetes.apiserver.server.customresources;
 
+import io.jarnetes.apiserver.server.customresources.schema.EmbeddedObjects;
 import io.jarnetes.apiserver.server.customresources.schema.ListItems;
 import io.jarnetes.apiserver.server.customresources.schema.RuleCheck;
 import io.jarnetes.apiserver.server.customresources.schema.SchemaValidation;
 import io.jarnetes.apiserver.server.customresources.schema.StructuralSchema;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.patch.JsonEquality;
+import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
-import java.util.ArrayList;
+import io.jarnetes.apiserver.server.registry.generic.StatusStore;
+import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Validates custom resources by the schema of their stored version.
+ * Validates custom resources by the schema of the request's version.
  *
- * @param declared the schema, read when the first object comes
- * @param scale null without a scale subresource
  * @param terminating whether the definition is being deleted now
  */
-record CustomStrategy(
-        Supplier<StructuralSchema> declared,
-        CustomVersion.@Nullable Scale scale,
-        BooleanSupplier terminating)
+record CustomStrategy(CustomVersion version, EmbeddedObjects embedded, BooleanSupplier terminating)
         implements Strategy {
+
+    private static final Set<String> STANDARD_FINALIZERS =
+            Set.of("orphan", "foregroundDeletion", "kubernetes");
 
     @Override
     public @Nullable String createRefusal() {
@@ -34,41 +40,70 @@ record CustomStrategy(
                 : null;
     }
 
+    /** Any change outside the metadata makes a new generation, even that from absent to empty. */
+    @Override
+    public void prepareForUpdate(RequestContext context, ObjectNode object, ObjectNode old) {
+        if (!JsonEquality.identical(body(object), body(old))) {
+            Meta.of(object).put("generation", Meta.generation(old) + 1);
+        }
+    }
+
+    private static JsonNode body(ObjectNode object) {
+        return Trees.object().setAll(object).without("metadata");
+    }
+
+    /** Restores all but the status and the record of who wrote it. */
+    static void onlyStatus(ObjectNode object, ObjectNode old) {
+        StatusStore.keepBody(object, old);
+        Meta.of(object)
+                .retain("managedFields")
+                .setAll(Meta.of(old).deepCopy().remove(List.of("managedFields")));
+    }
+
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        validate(object, null, true, errors);
-    }
-
-    private void validate(
-            ObjectNode object, @Nullable ObjectNode old, boolean whole, FieldErrors errors) {
-        StructuralSchema schema = declared.get();
-        SchemaValidation.validate(object, old, schema, errors);
-        if (scale != null && whole) {
-            ScaleValues.validate(object, scale, errors);
-        } else if (scale != null) {
-            ScaleValues.status(object, scale, errors);
-        }
-        List<FieldError> doubles = doubles(object);
-        if (!doubles.isEmpty() && (old == null || doubles(old).isEmpty())) {
-            doubles.forEach(errors::add);
-        }
-        RuleCheck.validate(object, old, schema, errors);
-    }
-
-    private List<FieldError> doubles(ObjectNode object) {
-        FieldErrors found = new FieldErrors();
-        ListItems.validate(object, declared.get(), "", found);
-        return found.all();
+        whole(object, null, errors);
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        validate(object, old, true, errors);
+        whole(object, old, errors);
+    }
+
+    private void whole(ObjectNode object, @Nullable ObjectNode old, FieldErrors errors) {
+        SchemaValidation.validate(object, old, version.schema(), "", errors);
+        if (version.scale() != null) {
+            ScaleValues.validate(object, version.scale(), errors);
+        }
+        embedded.validate(object, version.schema(), "", errors);
+        listsAndRules(object, old, errors);
     }
 
     @Override
     public void validateStatusUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        validate(object, old, false, errors);
+        StructuralSchema status = version.schema().properties().get("status");
+        if (status != null && object.has("status")) {
+            SchemaValidation.validate(
+                    object.get("status"), old.get("status"), status, "status", errors);
+        }
+        if (version.scale() != null) {
+            ScaleValues.status(object, version.scale(), errors);
+        }
+        listsAndRules(object, old, errors);
+    }
+
+    private void listsAndRules(ObjectNode object, @Nullable ObjectNode old, FieldErrors errors) {
+        List<FieldError> duplicates = duplicates(object);
+        if (!duplicates.isEmpty() && (old == null || duplicates(old).isEmpty())) {
+            duplicates.forEach(errors::add);
+        }
+        RuleCheck.validate(object, old, version.schema(), errors);
+    }
+
+    private List<FieldError> duplicates(ObjectNode object) {
+        FieldErrors found = new FieldErrors();
+        ListItems.validate(object, version.schema(), "", found);
+        return found.all();
     }
 
     /** Accepts all finalizers; {@link #warnings} warns of those without a domain. */
@@ -78,23 +113,18 @@ record CustomStrategy(
     /** Finalizers without a domain are deprecated for custom resources. */
     @Override
     public List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
-        List<String> before = old == null ? List.of() : finalizers(old);
-        List<String> warnings = new ArrayList<>();
-        for (String finalizer : finalizers(object)) {
-            boolean known = List.of("orphan", "foregroundDeletion").contains(finalizer);
-            if (!finalizer.contains("/") && !known && !before.contains(finalizer)) {
-                warnings.add(
-                        "metadata.finalizers: \""
-                                + finalizer
-                                + "\": prefer a domain-qualified finalizer name including a path"
-                                + " (/) to avoid accidental conflicts with other finalizer"
-                                + " writers");
-            }
+        Set<String> added = new TreeSet<>(Meta.finalizers(object));
+        if (old != null) {
+            Meta.finalizers(old).forEach(added::remove);
         }
-        return warnings;
-    }
-
-    private static List<String> finalizers(ObjectNode object) {
-        return StructuralSchema.texts(object.path("metadata").path("finalizers"));
+        return added.stream()
+                .filter(name -> !name.contains("/") && !STANDARD_FINALIZERS.contains(name))
+                .map(name ->
+                        "metadata.finalizers: "
+                                + GoQuote.of(name)
+                                + ": prefer a domain-qualified finalizer name"
+                                + (name.contains(".") ? " including a path (/)" : "")
+                                + " to avoid accidental conflicts with other finalizer writers")
+                .toList();
     }
 }

@@ -1,12 +1,20 @@
 package io.jarnetes.apiserver.server.customresources;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.jarnetes.apiserver.schema.ResourceDefinition;
+import io.jarnetes.apiserver.schema.codec.DecodeException;
+import io.jarnetes.apiserver.schema.codec.GoTime;
 import io.jarnetes.apiserver.server.customresources.CustomVersion.PrinterColumn;
 import io.jarnetes.apiserver.server.endpoints.encoding.TablePrinter;
+import io.jarnetes.apiserver.server.jsonpath.JsonPath;
+import io.jarnetes.apiserver.server.jsonpath.JsonPathException;
 import io.jarnetes.apiserver.server.printers.Column;
 import io.jarnetes.apiserver.server.printers.HumanDuration;
+import io.jarnetes.apiserver.server.printers.IncludeObject;
 import io.jarnetes.apiserver.server.printers.Tables;
-import java.time.DateTimeException;
+import io.jarnetes.apiserver.server.tree.GoText;
+import io.jarnetes.kubemodel.GoJson;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +51,13 @@ record CustomTables(
         List<Column> described = new ArrayList<>(List.of(nameColumn.get()));
         List<JsonPath> paths = new ArrayList<>();
         for (PrinterColumn column : declared) {
+            try {
+                paths.add(JsonPath.parse(column.path()));
+            } catch (JsonPathException e) {
+                // Definitions may have malformed paths. Upstream shows the columns before the
+                // first.
+                break;
+            }
             described.add(
                     new Column(
                             column.name(),
@@ -50,7 +65,6 @@ record CustomTables(
                             column.format(),
                             column.description(),
                             column.priority()));
-            paths.add(JsonPath.parse(column.path()));
         }
         ObjectNode list = NODES.objectNode();
         list.putArray("items").addAll(objects);
@@ -70,22 +84,35 @@ record CustomTables(
     private ArrayNode cells(ObjectNode object, List<PrinterColumn> columns, List<JsonPath> paths) {
         ArrayNode cells = NODES.arrayNode();
         cells.add(object.path("metadata").path("name").asString(""));
-        for (int i = 0; i < columns.size(); i++) {
-            List<JsonNode> found = paths.get(i).find(object);
-            cells.add(
-                    found.isEmpty()
-                            ? NODES.nullNode()
-                            : cell(columns.get(i).type(), found.getFirst()));
+        for (int i = 0; i < paths.size(); i++) {
+            try {
+                List<JsonNode> found = paths.get(i).find(object);
+                cells.add(
+                        found.isEmpty()
+                                ? NODES.nullNode()
+                                : cell(columns.get(i).type(), found.getFirst()));
+            } catch (JsonPathException e) {
+                cells.addNull();
+            }
         }
         return cells;
+    }
+
+    private static String text(JsonNode value) {
+        if (value.isContainer()) {
+            return new String(GoJson.compact(value), UTF_8);
+        }
+        return value.isNull() ? "<no value>" : GoText.of(value);
     }
 
     /** Leaves the cell empty if the value doesn't have the column's type. */
     private JsonNode cell(String type, JsonNode value) {
         return switch (type) {
-            case "string" -> NODES.stringNode(JsonPath.text(value));
+            case "string" -> NODES.stringNode(text(value));
             case "integer" ->
-                    value.isNumber() ? NODES.numberNode(value.asLong()) : NODES.nullNode();
+                    value.isNumber()
+                            ? NODES.numberNode(value.numberValue().longValue())
+                            : NODES.nullNode();
             case "number" -> value.isNumber() ? value : NODES.nullNode();
             case "boolean" -> value.isBoolean() ? value : NODES.nullNode();
             case "date" -> value.isString() ? age(value.stringValue()) : NODES.nullNode();
@@ -95,8 +122,11 @@ record CustomTables(
 
     private JsonNode age(String time) {
         try {
-            return NODES.stringNode(HumanDuration.since(time, clock.instant()));
-        } catch (DateTimeException e) {
+            boolean unset = List.of("", "null", "0001-01-01T00:00:00Z").contains(time);
+            return NODES.stringNode(
+                    HumanDuration.since(
+                            unset ? "" : GoTime.seconds(GoTime.parse(time)), clock.instant()));
+        } catch (DecodeException e) {
             return NODES.stringNode("<invalid>");
         }
     }

@@ -2,7 +2,6 @@ package io.jarnetes.apiserver.server.customresources;
 
 import io.jarnetes.apiserver.schema.ExtendedSchema;
 import io.jarnetes.apiserver.schema.FieldSchema;
-import io.jarnetes.apiserver.schema.FieldSchema.ListType;
 import io.jarnetes.apiserver.schema.FieldSchema.Shape;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.ScalarType;
@@ -18,9 +17,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The built-in schema and, beside it, the types of custom resources, as server-side apply needs
- * them to tell the items of a list apart. The types of a kind are created when one of its objects
- * is first written.
+ * The built-in schema and, beside it, the types of custom resources, against which the expressions
+ * of admission policies are checked. The types of a kind are created when they are first needed.
  */
 final class CustomTypes extends ExtendedSchema {
 
@@ -81,21 +79,21 @@ final class CustomTypes extends ExtendedSchema {
         StructuralSchema items = schema.items();
         StructuralSchema values = schema.additional();
         if (schema.preserves()) {
-            return field(name, Shape.SINGLE, ScalarType.ANY, FieldSchema.UNTYPED, schema);
+            return FieldSchema.custom(name, Shape.SINGLE, ScalarType.ANY, "");
         }
         if (schema.type().equals("array") && items != null) {
-            return field(name, Shape.LIST, scalar(items), reference(path, items), schema);
+            return FieldSchema.custom(name, Shape.LIST, scalar(items), reference(path, items));
         }
         if (schema.type().equals("object") && schema.properties().isEmpty() && values != null) {
-            return field(name, Shape.MAP, scalar(values), reference(path, values), schema);
+            return FieldSchema.custom(name, Shape.MAP, scalar(values), reference(path, values));
         }
-        return field(name, Shape.SINGLE, scalar(schema), reference(path, schema), schema);
+        return FieldSchema.custom(name, Shape.SINGLE, scalar(schema), reference(path, schema));
     }
 
     /** Creates the type of a struct below a path; empty for values without fields of their own. */
     private String reference(String path, StructuralSchema schema) {
         if (scalar(schema) != ScalarType.OBJECT) {
-            return scalar(schema) == ScalarType.ANY ? FieldSchema.UNTYPED : "";
+            return "";
         }
         List<FieldSchema> fields = new ArrayList<>();
         schema.properties()
@@ -114,22 +112,12 @@ final class CustomTypes extends ExtendedSchema {
             case "integer" -> ScalarType.INT64;
             case "number" -> ScalarType.DOUBLE;
             case "object" ->
-                    schema.preserves() || schema.additional() != null
+                    schema.preserves()
+                                    || schema.additional() != null
+                                    || schema.allowsOthers() != null
                             ? ScalarType.ANY
                             : ScalarType.OBJECT;
             default -> ScalarType.ANY;
         };
-    }
-
-    private static FieldSchema field(
-            String name, Shape shape, ScalarType type, String reference, StructuralSchema schema) {
-        ListType listType =
-                switch (schema.listType()) {
-                    case ATOMIC -> ListType.ATOMIC;
-                    case SET -> ListType.SET;
-                    case MAP -> ListType.MAP;
-                };
-        return FieldSchema.custom(
-                name, shape, type, reference, listType, schema.listKeys(), schema.atomicMap());
     }
 }

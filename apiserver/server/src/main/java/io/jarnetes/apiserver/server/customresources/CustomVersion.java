@@ -1,14 +1,19 @@
 package io.jarnetes.apiserver.server.customresources;
 
+import io.jarnetes.apiserver.server.customresources.schema.EmbeddedObjects;
+import io.jarnetes.apiserver.server.customresources.schema.Pruning;
 import io.jarnetes.apiserver.server.customresources.schema.StructuralSchema;
+import io.jarnetes.apiserver.server.errors.FieldErrors;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One version of a custom resource.
  *
+ * @param prunes false with {@code spec.preserveUnknownFields}, which only old definitions have
  * @param status whether it has a status subresource
  * @param scale null without a scale subresource
  * @param selectable the fields by which lists can be restricted, such as {@code spec.color}
@@ -19,6 +24,7 @@ record CustomVersion(
         boolean served,
         boolean stored,
         DeclaredSchema declared,
+        boolean prunes,
         boolean status,
         @Nullable Scale scale,
         List<PrinterColumn> columns,
@@ -47,7 +53,7 @@ record CustomVersion(
      * @param deprecation the warning for clients if the definition only says that the version is
      *     deprecated
      */
-    static CustomVersion read(JsonNode version, String deprecation) {
+    static CustomVersion read(JsonNode version, boolean prunes, String deprecation) {
         JsonNode subresources = version.path("subresources");
         JsonNode scale = subresources.path("scale");
         List<PrinterColumn> columns = new ArrayList<>();
@@ -63,6 +69,7 @@ record CustomVersion(
                 version.path("served").asBoolean(false),
                 version.path("storage").asBoolean(false),
                 DeclaredSchema.of(version),
+                prunes,
                 subresources.has("status"),
                 scale.isObject()
                         ? new Scale(
@@ -77,6 +84,29 @@ record CustomVersion(
 
     StructuralSchema schema() {
         return declared.structure();
+    }
+
+    /**
+     * Removes from an object what this version can't hold.
+     *
+     * @return a warning for each unknown field, and the errors of malformed embedded objects
+     */
+    FieldErrors prune(ObjectNode object, EmbeddedObjects embedded) {
+        FieldErrors found = new FieldErrors();
+        if (prunes) {
+            Pruning.prune(object, schema())
+                    .forEach(path -> found.warn("unknown field \"" + path + '"'));
+        }
+        embedded.normalize(object, schema(), "", found);
+        return found;
+    }
+
+    /** The same for an object from etcd, where there is no client to tell. */
+    void pruneStored(ObjectNode object, EmbeddedObjects embedded) {
+        if (prunes) {
+            Pruning.pruneStored(object, schema());
+        }
+        embedded.normalize(object, schema(), "", new FieldErrors());
     }
 
     private static PrinterColumn column(JsonNode column) {

@@ -152,7 +152,7 @@ final class DefinitionController implements Informer.Sink {
                             .toList();
             DefinitionStatus.accept(wanted, others, environment.now());
             if (DefinitionStatus.has(wanted, "Established")) {
-                installed.prepare(name, definition);
+                installed.prepare(name, wanted);
             }
             if (!wanted.path("status").equals(definition.path("status"))) {
                 decided.put(name, wanted);

@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.customresources;
 
 import io.jarnetes.apiserver.server.customresources.schema.StructuralSchema;
+import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.registry.definitions.ApiApproval;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
@@ -82,7 +83,11 @@ final class DefinitionStatus {
         if (taken.isEmpty()) {
             Meta.copyField(wanted, accepted, "shortNames");
         } else {
-            conflicts.add(new String[] {"ShortNamesConflict", quoted(taken.getFirst())});
+            conflicts.add(
+                    new String[] {
+                        "ShortNamesConflict",
+                        Aggregate.text(taken.stream().map(DefinitionStatus::quoted).toList())
+                    });
         }
         KIND_NAMES.forEach(name -> claim.accept(name, kinds));
         Meta.copyField(wanted, accepted, "categories");

@@ -45,7 +45,9 @@ final class InstalledDefinitions {
     void prepare(String name, ObjectNode definition) {
         JsonNode spec = definition.path("spec");
         Installed present = installed.get(name);
-        if (present != null && present.spec().equals(spec)) {
+        if (present != null
+                && present.spec().equals(spec)
+                && present.definition().names().equals(CustomDefinition.servedNames(definition))) {
             return;
         }
         if (present != null) {

@@ -80,7 +80,7 @@ final class ApplyVerb {
         if (!kind.equals(expected)) {
             throw ApiException.badRequest("invalid object type: " + kind);
         }
-        if (!config.path("metadata").path("managedFields").isMissingNode()) {
+        if (config.path("metadata").path("managedFields").isArray()) {
             throw ApiException.badRequest("metadata.managedFields must be nil");
         }
     }
@@ -117,7 +117,7 @@ final class ApplyVerb {
                         force,
                         now);
         try {
-            return codec.decode(merged, kind).object();
+            return merger.decode(merged);
         } catch (DecodeException e) {
             throw ApiException.badRequest(
                     "failed to create typed patch object ("

@@ -1,5 +1,9 @@
 package io.jarnetes.apiserver.server.errors;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.jarnetes.kubemodel.GoJson;
+import io.jarnetes.text.GoFloat;
 import io.jarnetes.text.GoQuote;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -120,6 +124,8 @@ public record FieldError(Type type, String field, @Nullable String value, String
             case null -> "null";
             case String text -> GoQuote.of(text);
             case JsonNode node when node.isString() -> GoQuote.of(node.asString());
+            case JsonNode node when node.isDouble() -> GoFloat.of(node.doubleValue());
+            case JsonNode node when node.isContainer() -> new String(GoJson.compact(node), UTF_8);
             case JsonNode node -> node.toString();
             default -> value.toString();
         };

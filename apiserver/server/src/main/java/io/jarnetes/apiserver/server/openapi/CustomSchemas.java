@@ -50,12 +50,12 @@ public final class CustomSchemas extends ExtendedSchema {
         super(builtIn);
         for (Resource resource : all) {
             GroupVersionKind kind = resource.definition().gvk();
-            GroupVersionKind list = kind.groupVersion().kind(kind.kind() + "List");
+            GroupVersionKind list = kind.groupVersion().kind(resource.definition().listKind());
             String name = typeName(kind);
             resources.put(name, resource);
-            lists.put(name + "List", resource);
+            lists.put(typeName(list), resource);
             add(kind, name, OBJECT_META, "");
-            add(list, name + "List", LIST_META, name);
+            add(list, typeName(list), LIST_META, name);
             versions.add(kind.groupVersion());
         }
     }
@@ -108,7 +108,7 @@ public final class CustomSchemas extends ExtendedSchema {
         Resource listed = lists.get(name);
         return listed == null
                 ? Optional.empty()
-                : Optional.of(selectable(list(listed, name, v3), listed));
+                : Optional.of(selectable(list(listed, v3), listed));
     }
 
     private static ObjectNode selectable(ObjectNode node, Resource resource) {
@@ -136,7 +136,7 @@ public final class CustomSchemas extends ExtendedSchema {
                     .forEach(each -> properties.putIfAbsent(each.getKey(), each.getValue()));
             node.set("properties", properties);
         }
-        kind(node, resource.definition().gvk(), "");
+        kind(node, resource.definition().gvk());
         return node;
     }
 
@@ -155,11 +155,12 @@ public final class CustomSchemas extends ExtendedSchema {
         }
     }
 
-    private ObjectNode list(Resource resource, String name, boolean v3) {
+    private ObjectNode list(Resource resource, boolean v3) {
         ResourceDefinition definition = resource.definition();
         String kind = definition.kind();
         ObjectNode node = NODES.objectNode();
-        node.put("description", kind + "List is a list of " + kind).put("type", "object");
+        node.put("description", definition.listKind() + " is a list of " + kind)
+                .put("type", "object");
         node.putArray("required").add("items");
         ObjectNode properties = node.putObject("properties");
         head(properties, "Standard list metadata. ", "types-kinds", LIST_META, v3);
@@ -168,8 +169,8 @@ public final class CustomSchemas extends ExtendedSchema {
                 .put("description", "List of " + definition.plural() + ". " + conventions(""))
                 .put("type", "array")
                 .putObject("items")
-                .put("$ref", folder(v3) + name.substring(0, name.length() - "List".length()));
-        kind(node, definition.gvk(), "List");
+                .put("$ref", folder(v3) + typeName(definition.gvk()));
+        kind(node, definition.groupVersion().kind(definition.listKind()));
         return node;
     }
 
@@ -200,11 +201,11 @@ public final class CustomSchemas extends ExtendedSchema {
         return v3 ? "#/components/schemas/" : "#/definitions/";
     }
 
-    private static void kind(ObjectNode node, GroupVersionKind kind, String suffix) {
+    private static void kind(ObjectNode node, GroupVersionKind kind) {
         node.putArray("x-kubernetes-group-version-kind")
                 .addObject()
                 .put("group", kind.group())
-                .put("kind", kind.kind() + suffix)
+                .put("kind", kind.kind())
                 .put("version", kind.version());
     }
 }

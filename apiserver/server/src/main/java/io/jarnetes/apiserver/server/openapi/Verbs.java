@@ -180,7 +180,7 @@ final class Verbs {
                 all,
                 "",
                 false,
-                typeName(definition.groupVersion().kind(definition.kind() + "List")),
+                typeName(definition.groupVersion().kind(definition.listKind())),
                 List.of(200),
                 definition.custom() ? Operation.CUSTOM : STREAM);
     }

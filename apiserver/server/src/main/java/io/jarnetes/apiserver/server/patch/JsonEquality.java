@@ -16,4 +16,10 @@ public final class JsonEquality {
         }
         return a.equals(b) ? 0 : 1;
     }
+
+    /** Equality as in Go, where an integer differs from each floating-point number. */
+    public static boolean identical(JsonNode a, JsonNode b) {
+        return a.equals(
+                (x, y) -> x.isIntegralNumber() == y.isIntegralNumber() ? compare(x, y) : 1, b);
+    }
 }

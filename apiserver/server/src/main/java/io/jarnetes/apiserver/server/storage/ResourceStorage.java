@@ -204,8 +204,16 @@ public final class ResourceStorage {
      */
     private ObjectNode written(String key, byte[] value, ObjectNode object, long revision) {
         return view == null || view.isStored()
-                ? withRevision(object, revision)
+                ? withRevision(asRead(object), revision)
                 : view.show(decode(key, value, revision)).tree();
+    }
+
+    /**
+     * What a read would return if the object were written: custom resources are pruned and
+     * defaulted on the way. The given object may be changed.
+     */
+    public ObjectNode asRead(ObjectNode object) {
+        return view == null ? object : view.fromStored(codec.roundTrip(view.store(object)));
     }
 
     private ObjectNode stored(ObjectNode object, @Nullable StoredObject before) {
@@ -300,7 +308,12 @@ public final class ResourceStorage {
                 return new Attempt(null, present);
             }
             if (fresh || unchanged(key, present, plain)) {
-                return done(withRevision(write.object(), object.revision()), current, false);
+                return done(
+                        view == null
+                                ? withRevision(write.object(), object.revision())
+                                : view.show(object).tree(),
+                        current,
+                        false);
             }
         }
         byte[] value = transformer.toStorage(plain, key);

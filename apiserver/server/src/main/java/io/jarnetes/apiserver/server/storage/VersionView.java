@@ -154,4 +154,9 @@ final class VersionView {
     ObjectNode store(ObjectNode object) {
         return isStored() ? object : converter.convert(object.deepCopy(), stored);
     }
+
+    /** The opposite of {@link #store}; the given object may be changed. */
+    ObjectNode fromStored(ObjectNode object) {
+        return isStored() ? object : converter.convert(object, shown);
+    }
 }

@@ -2,13 +2,20 @@ package io.jarnetes.apiserver.server.customresources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.apiserver.schema.Schema;
+import io.jarnetes.apiserver.schema.codec.TreeCodec;
+import io.jarnetes.apiserver.server.customresources.schema.EmbeddedObjects;
 import io.jarnetes.apiserver.server.customresources.schema.ListItems;
 import io.jarnetes.apiserver.server.customresources.schema.Pruning;
 import io.jarnetes.apiserver.server.customresources.schema.SchemaDefaults;
 import io.jarnetes.apiserver.server.customresources.schema.SchemaValidation;
 import io.jarnetes.apiserver.server.customresources.schema.StructuralSchema;
+import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Tests how objects are pruned, defaulted and validated by a schema. */
@@ -58,6 +65,7 @@ class ObjectsBySchemaTest {
                 Json.object(
                         "{'spec': {'size': null, 'maybe': null, 'free': null, 'ports': [{'port':"
                                 + " 1}]}}");
+        Pruning.prune(object, SCHEMA);
         SchemaDefaults.apply(object, SCHEMA);
         assertThat(object)
                 .isEqualTo(
@@ -84,9 +92,66 @@ class ObjectsBySchemaTest {
                 .hasToString("spec.ports[1]: Duplicate value: {\"port\":1}");
     }
 
+    @Test
+    void storedObjectsKeepWhatAdditionalPropertiesAllowed() {
+        StructuralSchema schema =
+                Json.schema("{'properties': {'spec': {'additionalProperties': true}}}");
+        ObjectNode object = Json.object("{'spec': {'a': {'b': 1}}}");
+        Pruning.pruneStored(object, schema);
+        assertThat(Pruning.prune(object, schema)).containsExactly("spec.a.b");
+    }
+
+    @Test
+    void oldDefinitionsCanPreserveAllFields() {
+        ObjectNode definition = Json.definition("{'type': 'object'}");
+        definition.withObject("/spec").put("preserveUnknownFields", true);
+        assertThat(read(definition, "{'spec': {'a': 1}}")).isEqualTo(Json.object("{'a': 1}"));
+    }
+
+    @Test
+    void malformedEmbeddedMetadataDoesNotFailARead() {
+        ObjectNode definition =
+                Json.definition(
+                        "{'properties': {'spec': {'x-kubernetes-embedded-resource': true}}}");
+        assertThat(
+                        read(
+                                definition,
+                                "{'spec': {'kind': 1, 'metadata': {'name': 'a', 'labels': 3}}}"))
+                .isEqualTo(Json.object("{'metadata': {'name': 'a'}}"));
+    }
+
+    private static JsonNode read(ObjectNode definition, String stored) {
+        CustomDefinition served = CustomDefinition.read(DeclaredSchema.fold(definition));
+        StoredForm form =
+                new StoredForm(served, new EmbeddedObjects(TreeCodec.of(Schema.builtIn())));
+        return form.convert(Json.object(stored), served.kind(served.stored())).path("spec");
+    }
+
+    /** Kubernetes 1.34 has no such check, so no transcript shows it. */
+    @ParameterizedTest
+    @CsvSource({"integer, int32, 2147483647, 2147483648", "number, float, 3e38, 4e38"})
+    void numbersMustFitTheirFormat(String type, String format, String fits, String tooLarge) {
+        StructuralSchema schema =
+                Json.schema(
+                        "{'additionalProperties': {'type': '%s', 'format': '%s'}}"
+                                .formatted(type, format));
+        FieldErrors errors = new FieldErrors();
+        SchemaValidation.validate(
+                Json.object("{'a': %s, 'b': %s}".formatted(fits, tooLarge)),
+                null,
+                schema,
+                "",
+                errors);
+        assertThat(errors.all())
+                .extracting(FieldError::detail)
+                .containsExactly(
+                        "Checked value must be of type %s with format %s in .b"
+                                .formatted(type, format));
+    }
+
     private static String errors(ObjectNode object, ObjectNode old) {
         FieldErrors errors = new FieldErrors();
-        SchemaValidation.validate(object, old, SCHEMA, errors);
+        SchemaValidation.validate(object, old, SCHEMA, "", errors);
         return String.join(", ", errors.all().stream().map(Object::toString).toList());
     }
 }

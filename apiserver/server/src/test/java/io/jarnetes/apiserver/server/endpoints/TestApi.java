@@ -20,6 +20,7 @@ import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.conversion.BuiltInConverter;
 import io.jarnetes.apiserver.server.registry.definitions.SchemaCheck;
 import io.jarnetes.apiserver.server.registry.kinds.BuiltInRegistry;
+import io.jarnetes.apiserver.server.registry.managedfields.BuiltInKinds;
 import io.jarnetes.apiserver.server.registry.managedfields.SchemaFieldManager;
 import io.jarnetes.apiserver.server.registry.managedfields.ServerSideApply;
 import io.jarnetes.apiserver.server.registry.pods.PodRules;
@@ -99,7 +100,7 @@ final class TestApi implements AutoCloseable {
                         new BuiltInConverter(codec),
                         new PrinterTables(new Tables(schema), clock),
                         new SchemaPatcher(schema),
-                        new ServerSideApply(schema),
+                        new ServerSideApply(new BuiltInKinds(schema, codec), codec),
                         admission,
                         new AlwaysAllow(),
                         new WatchHandler(new Random(42), WatchHandler.MIN_TIMEOUT),

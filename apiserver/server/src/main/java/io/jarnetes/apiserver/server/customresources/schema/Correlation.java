@@ -1,54 +1,118 @@
 package io.jarnetes.apiserver.server.customresources.schema;
 
 import io.jarnetes.apiserver.server.customresources.schema.StructuralSchema.ListType;
+import io.jarnetes.apiserver.server.patch.JsonEquality;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A value, and the corresponding one before an update. Unchanged values may break rules that were
- * added later: then the client is warned, and the update isn't refused.
- *
- * @param old null if no old value corresponds
- * @param parent what the value is a part of; null for the whole object
+ * added later; upstream calls this ratcheting.
  */
-record Correlation(JsonNode value, @Nullable JsonNode old, @Nullable Correlation parent) {
+final class Correlation {
 
-    /** Whether the value, or one that contains it, is unchanged. */
-    boolean unchanged() {
-        if (old != null) {
-            return old.equals(value);
-        }
-        return parent != null && parent.unchanged();
+    private final JsonNode value;
+    private final @Nullable JsonNode old;
+    private final StructuralSchema schema;
+    private final @Nullable Correlation parent;
+
+    /** Remembered, because each item of a long list may ask about the whole list. */
+    private @Nullable Boolean unchanged;
+
+    /**
+     * @param old null if no old value corresponds
+     */
+    Correlation(JsonNode value, @Nullable JsonNode old, StructuralSchema schema) {
+        this(value, old, schema, null);
     }
 
-    /** The correlation of a field, or of an entry of a map. */
-    Correlation field(String name, JsonNode child) {
+    private Correlation(
+            JsonNode value,
+            @Nullable JsonNode old,
+            StructuralSchema schema,
+            @Nullable Correlation parent) {
+        this.value = value;
+        this.old = old;
+        this.schema = schema;
+        this.parent = parent;
+    }
+
+    JsonNode value() {
+        return value;
+    }
+
+    @Nullable JsonNode old() {
+        return old;
+    }
+
+    StructuralSchema schema() {
+        return schema;
+    }
+
+    /** Whether the value is unchanged; without an old one, whether its container is. */
+    boolean unchanged() {
+        if (unchanged == null) {
+            unchanged = old == null ? parent != null && parent.unchanged() : matches(old);
+        }
+        return unchanged;
+    }
+
+    /** As upstream, ignores the order of items with keys, and takes unknown fields for changed. */
+    private boolean matches(JsonNode before) {
+        if (value.getNodeType() != before.getNodeType() || value.size() != before.size()) {
+            return false;
+        }
+        if (!value.isObject() && !(value.isArray() && schema.listType() == ListType.MAP)) {
+            return JsonEquality.identical(value, before);
+        }
+        for (String name : value.propertyNames()) {
+            Correlation field = field(name);
+            if (field == null || field.old == null || !field.unchanged()) {
+                return false;
+            }
+        }
+        return items().stream().allMatch(item -> item.old != null && item.unchanged());
+    }
+
+    /** The correlation of a field, or of an entry of a map; null if it has no schema. */
+    @Nullable Correlation field(String name) {
+        StructuralSchema own = schema.field(name);
+        if (own == null) {
+            return null;
+        }
         boolean converted = parent == null && (name.equals("apiVersion") || name.equals("kind"));
-        return new Correlation(child, old == null || converted ? null : old.get(name), this);
+        return new Correlation(
+                value.path(name), old == null || converted ? null : old.get(name), own, this);
     }
 
     /**
-     * The correlations of a list's items. Only lists with keys tell which old item corresponds to
-     * which new one.
+     * The correlations of a list's items, if they have a schema. Only lists with keys tell which
+     * old item corresponds to which new one.
      */
-    List<Correlation> items(StructuralSchema list) {
-        Map<JsonNode, JsonNode> before = new HashMap<>();
-        if (old != null && list.listType() == ListType.MAP) {
+    List<Correlation> items() {
+        StructuralSchema own = schema.items();
+        if (own == null || !value.isArray()) {
+            return List.of();
+        }
+        Map<String, JsonNode> before = new HashMap<>();
+        if (old != null && old.isArray() && schema.listType() == ListType.MAP) {
             for (JsonNode each : old) {
-                JsonNode identity = ListItems.identity(each, list);
-                if (identity != null) {
-                    before.putIfAbsent(identity, each);
+                ObjectNode keys = ListItems.keys(each, schema);
+                if (keys.size() == schema.listKeys().size()) {
+                    before.putIfAbsent(keys.toString(), each);
                 }
             }
         }
         List<Correlation> items = new ArrayList<>();
         for (JsonNode each : value) {
-            JsonNode identity = before.isEmpty() ? null : ListItems.identity(each, list);
-            items.add(new Correlation(each, identity == null ? null : before.get(identity), this));
+            JsonNode same =
+                    before.isEmpty() ? null : before.get(ListItems.keys(each, schema).toString());
+            items.add(new Correlation(each, same, own, this));
         }
         return items;
     }

@@ -2,13 +2,11 @@ package io.jarnetes.apiserver.server.customresources.schema;
 
 import io.jarnetes.apiserver.server.customresources.schema.StructuralSchema.ListType;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
-import java.util.HashSet;
+import io.jarnetes.kubemodel.GoJson;
+import io.jarnetes.kubemodel.Trees;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Finds items that occur twice in lists of type set and map. */
@@ -17,46 +15,44 @@ public final class ListItems {
     private ListItems() {}
 
     public static void validate(
-            JsonNode value, @Nullable StructuralSchema schema, String path, FieldErrors errors) {
-        if (schema == null) {
-            return;
-        }
-        if (value instanceof ObjectNode object) {
-            for (Map.Entry<String, JsonNode> each : object.properties()) {
-                String name = each.getKey();
-                validate(
-                        each.getValue(),
-                        schema.field(name),
-                        path.isEmpty() ? name : path + "." + name,
-                        errors);
+            JsonNode value, StructuralSchema schema, String path, FieldErrors errors) {
+        SchemaWalk.over(
+                value,
+                schema,
+                path,
+                (container, own, at) -> {
+                    if (container.isArray() && own.listType() != ListType.ATOMIC) {
+                        list(container, own, at, errors);
+                    }
+                    return true;
+                });
+    }
+
+    private static void list(
+            JsonNode list, StructuralSchema schema, String path, FieldErrors errors) {
+        boolean keyed = schema.listType() == ListType.MAP;
+        for (int i = 0; keyed && i < list.size(); i++) {
+            if (!list.get(i).isObject() && !list.get(i).isNull()) {
+                errors.invalid(
+                        path + "[" + i + "]",
+                        list.get(i),
+                        "must be an object for an array of list-type map");
+                return;
             }
-        } else if (value instanceof ArrayNode list) {
-            Set<JsonNode> seen = new HashSet<>();
-            Set<JsonNode> reported = new HashSet<>();
-            int index = 0;
-            for (JsonNode item : list) {
-                String place = path + "[" + index++ + "]";
-                JsonNode identity = identity(item, schema);
-                if (identity != null && !seen.add(identity) && reported.add(identity)) {
-                    errors.duplicate(place, identity);
-                }
-                validate(item, schema.items(), place, errors);
+        }
+        // By their text, because hash collisions of strings cost little.
+        Map<String, Integer> counts = new HashMap<>();
+        for (int i = 0; i < list.size(); i++) {
+            JsonNode identity = GoJson.sorted(keyed ? keys(list.get(i), schema) : list.get(i));
+            if (counts.merge(identity.toString(), 1, Integer::sum) == 2) {
+                errors.duplicate(path + "[" + i + "]", identity);
             }
         }
     }
 
-    /**
-     * The identity of an item, by which duplicates are found; null for lists that may have equal
-     * items.
-     */
-    static @Nullable JsonNode identity(JsonNode item, StructuralSchema list) {
-        if (list.listType() == ListType.SET) {
-            return item;
-        }
-        if (list.listType() == ListType.ATOMIC || !item.isObject()) {
-            return null;
-        }
-        ObjectNode keys = JsonNodeFactory.instance.objectNode();
+    /** Those of the list's keys that an item has, with their values. */
+    static ObjectNode keys(JsonNode item, StructuralSchema list) {
+        ObjectNode keys = Trees.object();
         for (String key : list.listKeys()) {
             if (item.has(key)) {
                 keys.set(key, item.get(key));

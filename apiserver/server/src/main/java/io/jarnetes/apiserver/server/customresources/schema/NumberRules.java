@@ -1,75 +1,93 @@
 package io.jarnetes.apiserver.server.customresources.schema;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
+import io.jarnetes.text.GoFloat;
 import java.util.List;
-import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Limits of numbers: {@code minimum}, {@code maximum}, {@code multipleOf} and the formats. */
-record NumberRules(ValueRules rules) {
+/**
+ * Limits of numbers: {@code minimum}, {@code maximum}, {@code multipleOf} and the formats. For a
+ * number that is written as an integer, upstream cuts the fractions off the limits.
+ */
+record NumberRules(JsonNode value, String path, List<FieldError> errors) {
 
-    private static final BigDecimal MIN_INT32 = BigDecimal.valueOf(Integer.MIN_VALUE);
-    private static final BigDecimal MAX_INT32 = BigDecimal.valueOf(Integer.MAX_VALUE);
+    private static final double MAX_EXACT_INTEGER = 0x1p53 - 1;
+    private static final double TOLERANCE = 1e-9;
 
-    void check(JsonNode value, String path, List<FieldError> errors) {
-        BigDecimal number = value.decimalValue();
-        BigDecimal maximum = rules.maximum();
-        BigDecimal minimum = rules.minimum();
-        Consumer<String> complain =
-                what ->
-                        errors.add(
-                                FieldError.invalid(
-                                        path, value, SchemaValidation.in(path) + " " + what));
-        if (rules.format().equals("int32")
-                && (number.compareTo(MIN_INT32) < 0 || number.compareTo(MAX_INT32) > 0)) {
-            complain.accept("must be of type integer with format int32");
-        }
-        multiple(value, path, complain, errors);
-        if (minimum != null && exceeds(-number.compareTo(minimum), rules.exclusiveMinimum())) {
-            complain.accept(
-                    "should be greater than "
-                            + (rules.exclusiveMinimum() ? "" : "or equal to ")
-                            + text(minimum));
-        }
-        if (maximum != null && exceeds(number.compareTo(maximum), rules.exclusiveMaximum())) {
-            complain.accept(
-                    "should be less than "
-                            + (rules.exclusiveMaximum() ? "" : "or equal to ")
-                            + text(maximum));
-        }
+    /** Whether a double counts as an integer. Upstream forgives a little too much, but no less. */
+    static boolean isWhole(double number) {
+        double whole = Math.floor(number);
+        return Math.abs(number) <= MAX_EXACT_INTEGER
+                && (number == whole
+                        || (whole > 0 && (number - whole) / (number + whole) < TOLERANCE));
     }
 
-    /** For integers, upstream truncates the factor to an integer, which can make it zero. */
-    private void multiple(
-            JsonNode value, String path, Consumer<String> complain, List<FieldError> errors) {
-        BigDecimal factor = rules.multipleOf();
-        if (factor == null) {
-            return;
+    void check(StructuralSchema schema) {
+        ValueRules rules = schema.rules();
+        range(schema.intOrString() ? "" : schema.type(), rules.format());
+        if (rules.multipleOf() != null) {
+            multiple(rules.multipleOf());
         }
-        if (value.isIntegralNumber()) {
-            factor = factor.setScale(0, RoundingMode.DOWN);
-        }
-        if (factor.signum() <= 0) {
+        limit(rules.minimum(), rules.exclusiveMinimum(), -1, "greater");
+        limit(rules.maximum(), rules.exclusiveMaximum(), 1, "less");
+    }
+
+    private void range(String type, String format) {
+        double number = value.doubleValue();
+        boolean fits =
+                switch (format) {
+                    case "int32" -> number == (int) number;
+                    case "float" -> Float.isFinite((float) number);
+                    default ->
+                            !type.equals("integer")
+                                    || value.isIntegralNumber()
+                                    || (number == Math.rint(number) && Math.abs(number) < 0x1p63);
+                };
+        if (!fits) {
+            String detail = format.isEmpty() ? "(default format)" : "with format " + format;
             errors.add(
                     FieldError.invalid(
-                            path,
-                            factor,
-                            "factor MultipleOf declared for "
-                                    + path
-                                    + " must be positive: "
-                                    + text(factor)));
-        } else if (value.decimalValue().remainder(factor).signum() != 0) {
-            complain.accept("should be a multiple of " + text(factor));
+                            "",
+                            "",
+                            "Checked value must be of type %s %s in %s"
+                                    .formatted(type, detail, path)));
         }
     }
 
-    private static boolean exceeds(int comparison, boolean exclusive) {
-        return comparison > 0 || exclusive && comparison == 0;
+    /**
+     * @param outside the sign of a comparison with the limit for values beyond it
+     */
+    private void limit(@Nullable Double limit, boolean exclusive, int outside, String word) {
+        if (limit == null) {
+            return;
+        }
+        int side =
+                value.isIntegralNumber()
+                        ? Long.compare(value.longValue(), limit.longValue())
+                        : (int) Math.signum(value.doubleValue() - limit);
+        if (side == outside || (exclusive && side == 0)) {
+            String relation = word + (exclusive ? " than " : " than or equal to ");
+            errors.add(SchemaErrors.inBody(path, value, "should be " + relation + text(limit)));
+        }
     }
 
-    private static String text(BigDecimal number) {
-        return number.stripTrailingZeros().toPlainString();
+    private void multiple(double factor) {
+        boolean integer = value.isIntegralNumber();
+        if (integer ? factor < 1 : factor <= 0) {
+            String detail = "factor MultipleOf declared for " + path + " must be positive: ";
+            errors.add(
+                    new FieldError(
+                            FieldError.Type.INVALID, path, text(factor), detail + text(factor)));
+            return;
+        }
+        double times = factor < 1 ? 1 / factor * value.doubleValue() : value.doubleValue() / factor;
+        if (integer ? value.longValue() % (long) factor != 0 : !isWhole(times)) {
+            errors.add(SchemaErrors.inBody(path, value, "should be a multiple of " + text(factor)));
+        }
+    }
+
+    private String text(double limit) {
+        return value.isIntegralNumber() ? Long.toString((long) limit) : GoFloat.of(limit);
     }
 }

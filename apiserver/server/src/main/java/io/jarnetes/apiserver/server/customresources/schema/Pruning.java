@@ -3,89 +3,106 @@ package io.jarnetes.apiserver.server.customresources.schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Removes fields that a schema doesn't declare, and reports their paths. */
+/** Removes the fields that a schema doesn't declare, and the nulls that it doesn't allow. */
 public final class Pruning {
 
-    private static final Set<String> META_FIELDS = Set.of("apiVersion", "kind", "metadata");
-
     private final List<String> unknown = new ArrayList<>();
+    private final boolean stored;
 
-    /** Whether the metadata of embedded objects is pruned, too. */
-    private final boolean metadata;
-
-    private Pruning(boolean metadata) {
-        this.metadata = metadata;
+    private Pruning(boolean stored) {
+        this.stored = stored;
     }
 
     /**
-     * Prunes a whole object in place and returns the paths of the removed fields, such as {@code
+     * Prunes a whole object in place and returns the paths of the unknown fields, such as {@code
      * spec.a[0].b}.
      */
     public static List<String> prune(ObjectNode object, StructuralSchema schema) {
-        Pruning pruning = new Pruning(true);
-        pruning.object(object, schema, "", true);
+        Pruning pruning = new Pruning(false);
+        pruning.value(object, schema, "", false);
         pruning.unknown.sort(null);
         return pruning.unknown;
     }
 
-    /** Whether pruning would leave a value unchanged. */
+    /**
+     * Prunes an object that comes from etcd. Objects below {@code additionalProperties: true} keep
+     * their fields here: writes prune them, but what is stored already is served whole.
+     */
+    public static void pruneStored(ObjectNode object, StructuralSchema schema) {
+        new Pruning(true).value(object, schema, "", false);
+    }
+
+    /** Prunes only what {@link #pruneStored} will keep. */
+    public static void pruneUntypedEntries(ObjectNode object, StructuralSchema schema) {
+        SchemaWalk.over(
+                object,
+                schema,
+                "",
+                (map, own, path) -> {
+                    for (String name : map.propertyNames()) {
+                        if (own.allowsOthers() != null
+                                && own.field(name) == null
+                                && !own.isTypeOrMetadata(name)) {
+                            new Pruning(false).value(map.path(name), null, path, false);
+                        }
+                    }
+                    return true;
+                });
+    }
+
+    /** Whether a value has no unknown fields. */
     static boolean keepsAll(JsonNode value, StructuralSchema schema) {
         Pruning pruning = new Pruning(false);
-        pruning.value(value.deepCopy(), schema, "");
+        pruning.value(value.deepCopy(), schema, "", false);
         return pruning.unknown.isEmpty();
     }
 
-    private void value(JsonNode value, @Nullable StructuralSchema schema, String path) {
-        if (value instanceof ObjectNode object) {
-            boolean embedded = schema != null && schema.embedded();
-            object(object, schema, path, embedded);
-            if (embedded && metadata && object.get("metadata") instanceof ObjectNode own) {
-                List<String> gone = new ArrayList<>(own.propertyNames());
-                gone.removeIf(EmbeddedObject.METADATA_FIELDS::contains);
-                remove(own, gone, path + ".metadata");
-            }
-        } else if (value instanceof ArrayNode list) {
-            int index = 0;
-            for (JsonNode item : list) {
-                value(item, schema == null ? null : schema.items(), path + "[" + index++ + "]");
-            }
-        }
-    }
-
     /**
-     * Prunes an object. With {@code x-kubernetes-preserve-unknown-fields}, unknown fields are kept
-     * as they are, and only declared ones are pruned inside.
-     *
-     * @param whole whether it has a kind and metadata of its own
+     * @param inherited whether the value is in a list that preserves unknown fields; that setting
+     *     reaches through nested lists to the first objects
      */
-    private void object(
-            ObjectNode object, @Nullable StructuralSchema schema, String path, boolean whole) {
-        List<String> gone = new ArrayList<>();
-        for (Map.Entry<String, JsonNode> each : object.properties()) {
-            String name = each.getKey();
-            if (whole && META_FIELDS.contains(name)) {
-                continue;
-            }
-            StructuralSchema field = schema == null ? null : schema.field(name);
-            if (field != null) {
-                value(each.getValue(), field, path.isEmpty() ? name : path + "." + name);
-            } else if (schema == null || !schema.preserves()) {
-                gone.add(name);
+    private void value(
+            JsonNode value, @Nullable StructuralSchema schema, String path, boolean inherited) {
+        boolean preserves = inherited || (schema != null && schema.preserves());
+        if (value instanceof ObjectNode object) {
+            object.properties().removeIf(field -> !stays(field, schema, path, preserves));
+        } else if (value instanceof ArrayNode list) {
+            StructuralSchema items = schema == null ? null : schema.items();
+            for (int i = 0; i < list.size(); i++) {
+                value(list.get(i), items, path + "[" + i + "]", preserves);
             }
         }
-        remove(object, gone, path);
     }
 
-    private void remove(ObjectNode object, List<String> gone, String path) {
-        for (String name : gone) {
-            unknown.add(path.isEmpty() ? name : path + "." + name);
-            object.remove(name);
+    /** Prunes inside a field, and tells whether the field itself is kept. */
+    private boolean stays(
+            Map.Entry<String, JsonNode> field,
+            @Nullable StructuralSchema parent,
+            String path,
+            boolean preserves) {
+        String name = field.getKey();
+        JsonNode value = field.getValue();
+        StructuralSchema schema = parent == null ? null : parent.field(name);
+        if (schema != null && value.isNull()) {
+            return schema.nullable() || schema.defaultValue() != null;
         }
+        if (parent != null && parent.isTypeOrMetadata(name)) {
+            return true;
+        }
+        if (schema != null || (parent != null && parent.allowsOthers() != null)) {
+            if (value.isContainer()) {
+                value(value, schema, SchemaErrors.child(path, name), stored && schema == null);
+            }
+            return true;
+        }
+        if (!preserves) {
+            unknown.add(SchemaErrors.child(path, name));
+        }
+        return preserves;
     }
 }

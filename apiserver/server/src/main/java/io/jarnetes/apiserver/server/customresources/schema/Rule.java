@@ -1,16 +1,15 @@
 package io.jarnetes.apiserver.server.customresources.schema;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.server.registry.definitions.FieldPath;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /**
  * One of a schema's {@code x-kubernetes-validations}, as the schema has it.
  *
- * @param fieldPath the field that errors name, such as {@code .name}; empty for the value itself
+ * @param fieldPath the field that errors name, such as {@code a.b[c]}; empty for the value itself
  * @param optionalOld whether it is also evaluated without an old value; {@code oldSelf} is an
  *     optional then
  */
@@ -22,27 +21,20 @@ record Rule(
         FieldError.Type reason,
         boolean optionalOld) {
 
-    private static final Pattern KEY = Pattern.compile("\\['((?:[^'\\\\]|\\\\.)*+)']");
-
     static List<Rule> read(JsonNode schema) {
-        return Trees.items(schema, "x-kubernetes-validations").stream().map(Rule::rule).toList();
+        return Trees.items(schema, "x-kubernetes-validations").stream()
+                .map(each -> rule(each, schema))
+                .toList();
     }
 
-    private static Rule rule(JsonNode rule) {
+    private static Rule rule(JsonNode rule, JsonNode schema) {
         return new Rule(
                 Trees.text(rule, "rule").strip(),
                 Trees.text(rule, "message").strip(),
                 Trees.text(rule, "messageExpression"),
-                normalized(Trees.text(rule, "fieldPath")),
+                FieldPath.resolve(Trees.text(rule, "fieldPath"), schema, true).shown(),
                 reason(Trees.text(rule, "reason")),
                 Trees.flag(rule, "optionalOldSelf"));
-    }
-
-    /** Paths in the form that messages use: {@code .a.b} for {@code .a['b']}. */
-    private static String normalized(String path) {
-        return KEY.matcher(path)
-                .replaceAll(key ->
-                        Matcher.quoteReplacement("." + key.group(1).replaceAll("\\\\(.)", "$1")));
     }
 
     private static FieldError.Type reason(String name) {

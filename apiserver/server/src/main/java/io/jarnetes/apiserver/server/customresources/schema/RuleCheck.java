@@ -9,11 +9,11 @@ import io.jarnetes.apiserver.server.cel.values.JsonValues;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.text.GoQuote;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -31,10 +31,15 @@ public final class RuleCheck {
     private static final int MAX_MESSAGE_BYTES = 5 * 1024;
 
     private final FieldErrors errors;
-    private final Budget budget = new Budget(Budget.OBJECT);
+    private final Budget budget;
 
-    private RuleCheck(FieldErrors errors) {
+    /** Whether unchanged values only cause warnings. */
+    private final boolean ratchets;
+
+    private RuleCheck(FieldErrors errors, Budget budget, boolean ratchets) {
         this.errors = errors;
+        this.budget = budget;
+        this.ratchets = ratchets;
     }
 
     /**
@@ -51,47 +56,53 @@ public final class RuleCheck {
         }
         if (errors.all().stream().anyMatch(error -> BLOCKING.contains(error.type()))) {
             errors.invalid(
-                    SchemaValidation.NO_FIELD,
+                    SchemaErrors.NO_FIELD,
                     null,
                     "some validation rules were not checked because the object was invalid; correct"
                             + " the existing errors to complete validation");
             return;
         }
-        new RuleCheck(errors).visit(new Correlation(object, old, null), schema, "");
+        new RuleCheck(errors, new Budget(Budget.OBJECT), true)
+                .visit(new Correlation(object, old, schema), "");
     }
 
-    /** Checks a single value without other errors, such as a default. */
-    public static void validate(JsonNode value, StructuralSchema schema, FieldErrors errors) {
-        new RuleCheck(errors).visit(new Correlation(value, null, null), schema, "");
+    /** Checks a default without other errors, as an update meets it and as a new object does. */
+    static void validateDefault(
+            JsonNode value,
+            StructuralSchema schema,
+            String path,
+            Budget budget,
+            FieldErrors errors) {
+        RuleCheck check = new RuleCheck(errors, budget, false);
+        check.visit(new Correlation(value, value, schema), path);
+        if (errors.isEmpty()) {
+            check.visit(new Correlation(value, null, schema), path);
+        }
     }
 
-    private void visit(Correlation place, @Nullable StructuralSchema schema, String path) {
-        JsonNode value = place.value();
-        if (schema == null || !schema.hasRules() || value.isNull() || budget.exceeded()) {
+    private void visit(@Nullable Correlation place, String path) {
+        if (place == null
+                || !place.schema().hasRules()
+                || place.value().isNull()
+                || budget.exceeded()) {
             return;
         }
+        StructuralSchema schema = place.schema();
         if (!schema.rules().validations().isEmpty()) {
             evaluate(place, schema, path);
         }
-        if (value instanceof ObjectNode object) {
-            for (Map.Entry<String, JsonNode> each : object.properties()) {
-                String name = each.getKey();
-                boolean entry = !schema.properties().containsKey(name);
-                String at =
-                        entry ? path + "[" + name + "]" : path.isEmpty() ? name : path + "." + name;
-                visit(place.field(name, each.getValue()), schema.field(name), at);
-            }
-        } else if (value.isArray()) {
-            int index = 0;
-            for (Correlation item : place.items(schema)) {
-                visit(item, schema.items(), path + "[" + index++ + "]");
-            }
+        for (String name : place.value().propertyNames()) {
+            visit(place.field(name), SchemaErrors.member(path, name, schema));
+        }
+        int index = 0;
+        for (Correlation item : place.items()) {
+            visit(item, path + "[" + index++ + "]");
         }
     }
 
     private void evaluate(Correlation place, StructuralSchema schema, String path) {
         RuleSet.Program program = schema.rules().validations().program();
-        JsonNode old = place.old();
+        JsonNode old = place.old() instanceof NullNode ? null : place.old();
         Object self = JsonValues.of(place.value(), program.type());
         Object oldSelf = old == null ? null : JsonValues.of(old, program.type());
         for (RuleSet.Compiled rule : program.rules()) {
@@ -133,14 +144,13 @@ public final class RuleCheck {
             }
             return;
         }
-        String at = path + rule.rule().fieldPath();
-        at = at.startsWith(".") ? at.substring(1) : at;
+        String at = SchemaErrors.child(path, rule.rule().fieldPath());
         String message = message(rule, variables, at, schema);
         if (message == null) {
             return;
         }
         FieldError error = error(rule.rule(), at, place.value(), message);
-        if (!rule.transition() && place.unchanged()) {
+        if (ratchets && !rule.transition() && place.unchanged()) {
             errors.warn(error.toString());
         } else {
             errors.add(error);
@@ -148,7 +158,7 @@ public final class RuleCheck {
     }
 
     private static FieldError error(Rule rule, String at, JsonNode value, String message) {
-        String path = at.isEmpty() ? SchemaValidation.NO_FIELD : at;
+        String path = at.isEmpty() ? SchemaErrors.NO_FIELD : at;
         String shown = value.isContainer() ? null : FieldError.invalid(path, value, "").value();
         return switch (rule.reason()) {
             case REQUIRED, FORBIDDEN -> new FieldError(rule.reason(), path, null, message);
@@ -161,7 +171,7 @@ public final class RuleCheck {
         errors.add(
                 new FieldError(
                         FieldError.Type.INVALID,
-                        path.isEmpty() ? SchemaValidation.NO_FIELD : path,
+                        path.isEmpty() ? SchemaErrors.NO_FIELD : path,
                         GoQuote.of(schema.type()),
                         why));
     }

@@ -6,10 +6,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Fills in a schema's defaults. A null counts as missing where the schema doesn't allow null, and
- * is dropped if there is no default for it.
- */
+/** Fills in a schema's defaults. A null counts as missing where the schema doesn't allow null. */
 public final class SchemaDefaults {
 
     private SchemaDefaults() {}
@@ -34,13 +31,7 @@ public final class SchemaDefaults {
     }
 
     private static void fields(ObjectNode object, StructuralSchema schema) {
-        object.properties()
-                .removeIf(each -> {
-                    StructuralSchema field = schema.field(each.getKey());
-                    return field != null
-                            && isMissing(each.getValue(), field)
-                            && field.defaultValue() == null;
-                });
+
         for (Map.Entry<String, StructuralSchema> each : schema.properties().entrySet()) {
             JsonNode defaultValue = each.getValue().defaultValue();
             JsonNode present = object.get(each.getKey());

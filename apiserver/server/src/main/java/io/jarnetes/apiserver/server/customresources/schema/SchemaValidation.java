@@ -2,16 +2,12 @@ package io.jarnetes.apiserver.server.customresources.schema;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.formats.StringFormats;
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Validates a value against a schema, in the words of k8s.io/kube-openapi: {@code spec.replicas in
@@ -19,263 +15,223 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class SchemaValidation {
 
-    /** How upstream prints the path of an error that belongs to no field. */
-    static final String NO_FIELD = "<nil>";
+    /** What every value other than null adds to {@link #score}. */
+    private static final int SCORE_OF_VALUE = 4;
 
     private final List<FieldError> errors = new ArrayList<>();
 
-    private SchemaValidation() {}
+    /**
+     * Grows with each check that applied, by upstream's weights. If no alternative fits, the client
+     * gets the errors of the one that had most to say about the value.
+     */
+    private long score;
+
+    /** Upstream ignores {@code x-kubernetes-int-or-string} when it checks a default. */
+    private final boolean ofDefault;
+
+    private SchemaValidation(boolean ofDefault) {
+        this.ofDefault = ofDefault;
+    }
 
     /**
-     * Validates an object.
-     *
-     * @param old the object before an update, whose unchanged parts may be invalid; null for a new
-     *     object
+     * @param old the value before an update, whose unchanged parts may be invalid; null for none
+     * @param path where the value is; empty for a whole object
      */
     public static void validate(
-            ObjectNode object,
-            @Nullable ObjectNode old,
+            JsonNode value,
+            @Nullable JsonNode old,
             StructuralSchema schema,
+            String path,
             FieldErrors errors) {
-        SchemaValidation validation = new SchemaValidation();
-        validation.place(new Correlation(object, old, null), schema, "");
-        validation.errors.forEach(errors::add);
+        new SchemaValidation(false).report(new Correlation(value, old, schema), path, errors);
     }
 
-    /** Validates a single value, such as a default. */
-    public static void validate(JsonNode value, StructuralSchema schema, FieldErrors errors) {
-        check(value, schema, "").forEach(errors::add);
+    static void validateDefault(
+            JsonNode value, StructuralSchema schema, String path, FieldErrors errors) {
+        new SchemaValidation(true).report(new Correlation(value, null, schema), path, errors);
     }
 
-    private static List<FieldError> check(JsonNode value, StructuralSchema schema, String path) {
-        SchemaValidation validation = new SchemaValidation();
-        validation.place(new Correlation(value, null, null), schema, path);
-        return validation.errors;
+    private void report(Correlation root, String path, FieldErrors to) {
+        place(root, "");
+        errors.stream().distinct().forEach(error -> to.add(SchemaErrors.below(path, error)));
     }
 
-    private void place(Correlation place, StructuralSchema schema, String path) {
+    private void place(Correlation place, String path) {
         int before = errors.size();
-        value(place, schema, path);
+        value(place, path);
         if (errors.size() > before && place.old() != null && place.unchanged()) {
             errors.subList(before, errors.size()).clear();
         }
     }
 
-    private void value(Correlation place, StructuralSchema schema, String path) {
+    private void value(Correlation place, String path) {
         JsonNode value = place.value();
-        if (!type(value, schema, path)) {
-            enumeration(value, schema.rules(), path);
-            return;
-        }
+        ValueRules rules = place.schema().rules();
+        String type =
+                place.schema().intOrString() && !ofDefault
+                        ? "integer,string"
+                        : place.schema().type();
+        int fits = passes(TypeRules.type(value, place.schema(), type, path)) ? 1 : 0;
         if (value.isNull()) {
-            return;
+            score += fits;
+        } else {
+            boolean typed = !type.isEmpty() || !rules.format().isEmpty();
+            score += SCORE_OF_VALUE + (typed ? 1 + fits : 0);
+            alternatives(value, rules, path);
         }
-        alternatives(value, schema, path);
-        ValueRules rules = schema.rules();
         if (value.isString()) {
             text(value.stringValue(), rules, path);
         } else if (value.isNumber()) {
-            new NumberRules(rules).check(value, path, errors);
-        } else if (value instanceof ArrayNode list) {
-            list(place, list, schema, path);
+            score += 2;
+            new NumberRules(value, path, errors).check(place.schema());
+        } else if (value.isArray()) {
+            list(place, rules, path);
         }
-        enumeration(value, rules, path);
-        if (value instanceof ObjectNode object) {
-            object(place, object, schema, path);
-        }
-    }
-
-    private void enumeration(JsonNode value, ValueRules rules, String path) {
-        if (!rules.enumeration().isEmpty() && !rules.enumeration().contains(value)) {
-            List<String> allowed =
-                    rules.enumeration().stream()
-                            .map(each -> each.isString() ? each.stringValue() : each.toString())
-                            .toList();
-            errors.add(FieldError.notSupported(path, value, allowed));
+        passes(TypeRules.enumeration(value, rules.enumeration(), path));
+        if (value.isObject()) {
+            object(place, rules, path);
         }
     }
 
-    private boolean type(JsonNode value, StructuralSchema schema, String path) {
-        String wanted = schema.intOrString() ? "integer,string" : schema.type();
-        if (wanted.isEmpty() || value.isNull() && schema.nullable()) {
-            return true;
+    private boolean passes(@Nullable FieldError error) {
+        if (error != null) {
+            errors.add(error);
         }
-        String found = typeOf(value);
-        boolean fits =
-                List.of(wanted.split(",")).contains(found)
-                        || found.equals("integer") && wanted.equals("number");
-        if (!fits) {
-            errors.add(
-                    new FieldError(
-                            FieldError.Type.TYPE_INVALID,
-                            path.isEmpty() ? NO_FIELD : path,
-                            '"' + found + '"',
-                            in(path) + " must be of type " + wanted + ": \"" + found + '"'));
-        }
-        return fits;
-    }
-
-    private static String typeOf(JsonNode value) {
-        return switch (value.getNodeType()) {
-            case STRING -> "string";
-            case BOOLEAN -> "boolean";
-            case NUMBER ->
-                    value.isIntegralNumber()
-                                    || value.decimalValue().stripTrailingZeros().scale() <= 0
-                            ? "integer"
-                            : "number";
-            case ARRAY -> "array";
-            case NULL, MISSING -> "null";
-            default -> "object";
-        };
+        return error == null;
     }
 
     private void text(String text, ValueRules rules, String path) {
+        score += rules.format().isEmpty() ? 1 : 2;
         long length = text.codePointCount(0, text.length());
         if (rules.maxLength() != null && length > rules.maxLength()) {
-            errors.add(FieldError.tooLong(path, Math.toIntExact(rules.maxLength())));
+            errors.add(FieldError.tooLong(path, rules.maxLength().intValue()));
         } else if (rules.minLength() != null && length < rules.minLength()) {
-            invalid(path, text, "should be at least " + rules.minLength() + " chars long");
-        } else if (rules.pattern() != null && !rules.pattern().matcher(text).find()) {
-            invalid(path, text, "should match '" + rules.pattern() + "'");
-        }
-        if (!Formats.holds(rules.format(), text)) {
             errors.add(
-                    new FieldError(
-                            FieldError.Type.TYPE_INVALID,
-                            path,
-                            FieldError.invalid(path, text, "").value(),
-                            in(path)
-                                    + " must be of type "
-                                    + rules.format()
-                                    + ": "
-                                    + FieldError.invalid(path, text, "").value()));
+                    SchemaErrors.inBody(
+                            path, text, "should be at least " + rules.minLength() + " chars long"));
+        } else if (rules.pattern() != null && !rules.pattern().occursIn(text)) {
+            errors.add(SchemaErrors.inBody(path, text, "should match '" + rules.pattern() + "'"));
+        }
+        if (!StringFormats.holds(rules.format(), text)) {
+            errors.add(TypeRules.mismatch(path, rules.format(), text));
         }
     }
 
-    private void list(Correlation place, ArrayNode list, StructuralSchema schema, String path) {
-        StructuralSchema items = schema.items();
-        if (items != null) {
-            int index = 0;
-            for (Correlation item : place.items(schema)) {
-                place(item, items, path + "[" + index++ + "]");
-            }
+    private void list(Correlation place, ValueRules rules, String path) {
+        score += 2;
+        int index = 0;
+        for (Correlation item : place.items()) {
+            place(item, path + "[" + index++ + "]");
         }
-        ValueRules rules = schema.rules();
-        if (rules.minItems() != null && list.size() < rules.minItems()) {
-            invalid(path, list.size(), "should have at least " + rules.minItems() + " items");
-        }
-        if (rules.maxItems() != null && list.size() > rules.maxItems()) {
-            errors.add(FieldError.tooMany(path, list.size(), Math.toIntExact(rules.maxItems())));
-        }
-        if (rules.uniqueItems() && list.valueStream().distinct().count() < list.size()) {
-            invalid(path, "", "shouldn't contain duplicates");
-        }
+        size(place.value().size(), rules.minItems(), rules.maxItems(), "items", path);
     }
 
-    private void object(
-            Correlation place, ObjectNode object, StructuralSchema schema, String path) {
-        ValueRules rules = schema.rules();
-        if (rules.minProperties() != null && object.size() < rules.minProperties()) {
-            invalid(
-                    path,
-                    object.size(),
-                    "should have at least " + rules.minProperties() + " properties");
-        }
-        if (rules.maxProperties() != null && object.size() > rules.maxProperties()) {
-            errors.add(
-                    FieldError.tooMany(
-                            path, object.size(), Math.toIntExact(rules.maxProperties())));
-        }
-        for (Map.Entry<String, JsonNode> each : object.properties()) {
-            StructuralSchema field = schema.field(each.getKey());
-            boolean ownMetadata = path.isEmpty() && each.getKey().equals("metadata");
-            if (field != null && !ownMetadata) {
-                place(
-                        place.field(each.getKey(), each.getValue()),
-                        field,
-                        child(path, each.getKey()));
+    private void object(Correlation place, ValueRules rules, String path) {
+        score++;
+        JsonNode object = place.value();
+        StructuralSchema schema = place.schema();
+        size(object.size(), rules.minProperties(), rules.maxProperties(), "properties", path);
+        for (String name : object.propertyNames()) {
+            Correlation field = place.field(name);
+            if (field != null) {
+                // Upstream has a dot in front of a map's key, even at the start of a path.
+                boolean declared = schema.properties().containsKey(name);
+                place(field, declared ? SchemaErrors.child(path, name) : path + "." + name);
+            } else if (Boolean.FALSE.equals(schema.allowsOthers())) {
+                errors.add(
+                        FieldError.invalid(
+                                path,
+                                name,
+                                path + "." + name + " in body is a forbidden property"));
             }
         }
-        Set<String> required = new LinkedHashSet<>(rules.required());
-        if (schema.embedded()) {
-            required.addAll(List.of("apiVersion", "kind"));
-            for (FieldError each : EmbeddedObject.errors(object)) {
-                String at = child(path, each.field());
-                errors.add(new FieldError(each.type(), at, each.value(), each.detail()));
-            }
-        }
-        for (String name : required) {
+        for (String name : rules.required()) {
             if (!object.has(name)) {
-                errors.add(FieldError.required(child(path, name), ""));
+                errors.add(FieldError.required(SchemaErrors.child(path, name), ""));
             }
+        }
+    }
+
+    private void size(
+            int size, @Nullable Long least, @Nullable Long most, String what, String path) {
+        if (least != null && size < least) {
+            errors.add(
+                    SchemaErrors.inBody(path, size, "should have at least " + least + " " + what));
+        }
+        if (most != null && size > most) {
+            errors.add(FieldError.tooMany(path, size, most.intValue()));
         }
     }
 
     /** {@code allOf}, {@code anyOf}, {@code oneOf} and {@code not}. */
-    private void alternatives(JsonNode value, StructuralSchema schema, String path) {
-        ValueRules rules = schema.rules();
+    private void alternatives(JsonNode value, ValueRules rules, String path) {
         if (!rules.anyOf().isEmpty()) {
-            List<List<FieldError>> outcomes = outcomes(rules.anyOf(), value, path);
-            if (outcomes.stream().noneMatch(List::isEmpty)) {
+            List<SchemaValidation> outcomes = outcomes(rules.anyOf(), value, path);
+            if (valid(outcomes) == 0) {
                 composite(path, "must validate at least one schema (anyOf)");
-                errors.addAll(closest(outcomes));
             }
+            include(best(outcomes));
         }
         if (!rules.oneOf().isEmpty()) {
-            List<List<FieldError>> outcomes = outcomes(rules.oneOf(), value, path);
-            long valid = outcomes.stream().filter(List::isEmpty).count();
-            if (valid != 1) {
-                composite(
-                        path,
-                        "must validate one and only one schema (oneOf). Found "
-                                + (valid == 0 ? "none valid" : valid + " valid alternatives"));
-                errors.addAll(valid == 0 ? closest(outcomes) : List.of());
-            }
+            oneOf(outcomes(rules.oneOf(), value, path), path);
         }
         if (!rules.allOf().isEmpty()) {
-            List<List<FieldError>> outcomes = outcomes(rules.allOf(), value, path);
-            outcomes.forEach(errors::addAll);
-            long valid = outcomes.stream().filter(List::isEmpty).count();
-            if (valid < outcomes.size()) {
-                composite(
-                        path,
-                        "must validate all the schemas (allOf)"
-                                + (valid == 0 ? ". None validated" : ""));
+            List<SchemaValidation> outcomes = outcomes(rules.allOf(), value, path);
+            outcomes.forEach(this::include);
+            if (valid(outcomes) < outcomes.size()) {
+                String none = valid(outcomes) == 0 ? ". None validated" : "";
+                composite(path, "must validate all the schemas (allOf)" + none);
             }
         }
-        StructuralSchema not = rules.not();
-        if (not != null && check(value, not, path).isEmpty()) {
+        if (rules.not() != null && valid(outcomes(List.of(rules.not()), value, path)) == 1) {
             composite(path, "must not validate the schema (not)");
         }
     }
 
-    private static List<List<FieldError>> outcomes(
-            List<StructuralSchema> schemas, JsonNode value, String path) {
-        return schemas.stream().map(schema -> check(value, schema, path)).toList();
+    private void oneOf(List<SchemaValidation> outcomes, String path) {
+        long valid = valid(outcomes);
+        if (valid != 1) {
+            String found = valid == 0 ? "none valid" : valid + " valid alternatives";
+            composite(path, "must validate one and only one schema (oneOf). Found " + found);
+        }
+        if (valid <= 1) {
+            include(best(outcomes));
+        }
     }
 
-    /**
-     * The errors that explain most: of several alternatives that all fail, those of the one with
-     * the fewest.
-     */
-    private static List<FieldError> closest(List<List<FieldError>> outcomes) {
-        return outcomes.stream().min(Comparator.comparingInt(List::size)).orElse(List.of());
+    private static List<SchemaValidation> outcomes(
+            List<StructuralSchema> schemas, JsonNode value, String path) {
+        List<SchemaValidation> outcomes = new ArrayList<>();
+        for (StructuralSchema schema : schemas) {
+            SchemaValidation outcome = new SchemaValidation(false);
+            outcome.place(new Correlation(value, null, schema), path);
+            outcomes.add(outcome);
+        }
+        return outcomes;
+    }
+
+    private static long valid(List<SchemaValidation> outcomes) {
+        return outcomes.stream().filter(each -> each.errors.isEmpty()).count();
+    }
+
+    /** The first valid outcome, or else the first with the highest score. */
+    private static SchemaValidation best(List<SchemaValidation> outcomes) {
+        SchemaValidation best = outcomes.getFirst();
+        for (SchemaValidation each : outcomes) {
+            if (each.errors.isEmpty()) {
+                return each;
+            }
+            best = each.score > best.score ? each : best;
+        }
+        return best;
+    }
+
+    private void include(SchemaValidation other) {
+        errors.addAll(other.errors);
+        score += other.score;
     }
 
     private void composite(String path, String message) {
-        errors.add(FieldError.invalid(NO_FIELD, "", '"' + path + "\" " + message));
-    }
-
-    private void invalid(String path, @Nullable Object value, String message) {
-        errors.add(FieldError.invalid(path, value, in(path) + " " + message));
-    }
-
-    static String in(String path) {
-        return path.isEmpty() ? "" : path + " in body";
-    }
-
-    private static String child(String path, String name) {
-        return path.isEmpty() ? name : path + "." + name;
+        errors.add(FieldError.invalid("", "", GoQuote.of(path) + " " + message));
     }
 }

@@ -1,5 +1,7 @@
 package io.jarnetes.apiserver.server.customresources.schema;
 
+import io.jarnetes.apiserver.server.registry.definitions.Keywords;
+import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,13 +14,16 @@ import tools.jackson.databind.JsonNode;
  * to read the definition.
  *
  * @param type empty where any type is allowed
+ * @param preserves whether unknown fields are kept ({@code x-kubernetes-preserve-unknown-fields})
+ * @param embedded whether it has {@code x-kubernetes-embedded-resource}
+ * @param resource whether it holds a whole object: an embedded one, or the custom resource itself
  * @param items the schema of an array's elements
  * @param additional the schema of a map's values; null if none is declared
- * @param preserves whether unknown fields are kept ({@code x-kubernetes-preserve-unknown-fields})
- * @param embedded whether it holds a whole object ({@code x-kubernetes-embedded-resource})
+ * @param allowsOthers {@code additionalProperties} if it is a boolean; otherwise null
  * @param defaultValue null for none
  * @param rules how its value is checked
  * @param hasRules whether there are {@code x-kubernetes-validations} here or anywhere below
+ * @param hasEmbedded whether there is an embedded object anywhere below
  */
 public record StructuralSchema(
         String type,
@@ -26,15 +31,18 @@ public record StructuralSchema(
         boolean intOrString,
         boolean preserves,
         boolean embedded,
+        boolean resource,
         Map<String, StructuralSchema> properties,
         @Nullable StructuralSchema items,
         @Nullable StructuralSchema additional,
+        @Nullable Boolean allowsOthers,
         @Nullable JsonNode defaultValue,
         ListType listType,
         List<String> listKeys,
         boolean atomicMap,
         ValueRules rules,
-        boolean hasRules) {
+        boolean hasRules,
+        boolean hasEmbedded) {
 
     /** How the items of a list are identified. */
     public enum ListType {
@@ -45,30 +53,16 @@ public record StructuralSchema(
 
     /** Keeps every field; for versions without a schema. */
     public static final StructuralSchema ANYTHING =
-            new StructuralSchema(
-                    "object",
-                    false,
-                    false,
-                    true,
-                    false,
-                    Map.of(),
-                    null,
-                    null,
-                    null,
-                    ListType.ATOMIC,
-                    List.of(),
-                    false,
-                    ValueRules.NONE,
-                    false);
-
-    /** Reads an apiextensions.k8s.io/v1 JSONSchemaProps. */
-    static StructuralSchema read(JsonNode schema) {
-        return read(schema, schema.path("x-kubernetes-embedded-resource").asBoolean(false));
-    }
+            ofResource(Trees.object().put("type", "object").put(Keywords.PRESERVES, true));
 
     /** Reads the schema of a whole resource. */
     public static StructuralSchema ofResource(JsonNode schema) {
         return read(schema, true);
+    }
+
+    /** Reads an apiextensions.k8s.io/v1 JSONSchemaProps. */
+    static StructuralSchema read(JsonNode schema) {
+        return read(schema, Trees.flag(schema, Keywords.EMBEDDED));
     }
 
     private static StructuralSchema read(JsonNode schema, boolean resource) {
@@ -76,34 +70,45 @@ public record StructuralSchema(
         for (Map.Entry<String, JsonNode> each : schema.path("properties").properties()) {
             properties.put(each.getKey(), read(each.getValue()));
         }
-        JsonNode additional = schema.path("additionalProperties");
+        JsonNode additional = schema.path(Keywords.ADDITIONAL);
         StructuralSchema items =
                 schema.path("items").isObject() ? read(schema.path("items")) : null;
-        StructuralSchema values =
-                additional.isObject()
-                        ? read(additional)
-                        : additional.asBoolean(false) ? ANYTHING : null;
+        StructuralSchema values = additional.isObject() ? read(additional) : null;
+        List<StructuralSchema> below = new ArrayList<>(properties.values());
+        if (items != null) {
+            below.add(items);
+        }
+        if (values != null) {
+            below.add(values);
+        }
         ValueRules rules = ValueRules.read(schema, resource);
-        boolean hasRules =
-                !rules.validations().isEmpty()
-                        || items != null && items.hasRules
-                        || values != null && values.hasRules
-                        || properties.values().stream().anyMatch(StructuralSchema::hasRules);
         return new StructuralSchema(
-                schema.path("type").asString(""),
-                schema.path("nullable").asBoolean(false),
-                schema.path("x-kubernetes-int-or-string").asBoolean(false),
-                schema.path("x-kubernetes-preserve-unknown-fields").asBoolean(false),
-                schema.path("x-kubernetes-embedded-resource").asBoolean(false),
+                Trees.text(schema, "type"),
+                Trees.flag(schema, "nullable"),
+                Trees.flag(schema, Keywords.INT_OR_STRING),
+                Trees.flag(schema, Keywords.PRESERVES),
+                Trees.flag(schema, Keywords.EMBEDDED),
+                resource,
                 properties,
                 items,
                 values,
-                schema.hasNonNull("default") ? schema.get("default") : null,
-                listType(schema.path("x-kubernetes-list-type").asString("")),
-                texts(schema.path("x-kubernetes-list-map-keys")),
-                schema.path("x-kubernetes-map-type").asString("").equals("atomic"),
+                allowsOthers(additional, properties.isEmpty()),
+                schema.hasNonNull("default") ? ValueRules.constant(schema.get("default")) : null,
+                listType(Trees.text(schema, Keywords.LIST_TYPE)),
+                texts(schema.path(Keywords.LIST_KEYS)),
+                Trees.text(schema, Keywords.MAP_TYPE).equals("atomic"),
                 rules,
-                hasRules);
+                !rules.validations().isEmpty() || below.stream().anyMatch(each -> each.hasRules),
+                below.stream().anyMatch(each -> each.embedded || each.hasEmbedded));
+    }
+
+    /**
+     * Only a stored definition can have {@code false} beside properties, where it has no effect.
+     */
+    private static @Nullable Boolean allowsOthers(JsonNode additional, boolean alone) {
+        return additional.isBoolean() && (alone || additional.booleanValue())
+                ? additional.booleanValue()
+                : null;
     }
 
     private static ListType listType(String name) {
@@ -124,5 +129,10 @@ public record StructuralSchema(
     @Nullable StructuralSchema field(String name) {
         StructuralSchema property = properties.get(name);
         return property == null ? additional : property;
+    }
+
+    /** Whether a field is one of those that every whole object has, declared or not. */
+    boolean isTypeOrMetadata(String name) {
+        return resource && Keywords.TYPE_AND_METADATA.contains(name);
     }
 }

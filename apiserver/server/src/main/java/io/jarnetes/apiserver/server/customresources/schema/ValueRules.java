@@ -1,8 +1,13 @@
 package io.jarnetes.apiserver.server.customresources.schema;
 
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
-import java.math.BigDecimal;
+import io.jarnetes.apiserver.schema.codec.DecodeException;
+import io.jarnetes.apiserver.schema.codec.GoNumbers;
+import io.jarnetes.apiserver.schema.codec.MediaType;
+import io.jarnetes.apiserver.schema.codec.RawTree;
+import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.formats.SchemaPattern;
+import io.jarnetes.apiserver.server.registry.definitions.SchemaFormats;
+import io.jarnetes.kubemodel.GoJson;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +16,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * What a schema node requires of a value besides its type. Limits that aren't set are null.
  *
+ * @param format empty if there is none, or if it has no effect
  * @param pattern null for none
  * @param allOf with {@code anyOf}, {@code oneOf} and {@code not}: schemas that the same value is
  *     checked against
@@ -20,17 +26,16 @@ record ValueRules(
         List<String> required,
         List<JsonNode> enumeration,
         String format,
-        @Nullable Pattern pattern,
-        @Nullable BigDecimal minimum,
+        @Nullable SchemaPattern pattern,
+        @Nullable Double minimum,
         boolean exclusiveMinimum,
-        @Nullable BigDecimal maximum,
+        @Nullable Double maximum,
         boolean exclusiveMaximum,
-        @Nullable BigDecimal multipleOf,
+        @Nullable Double multipleOf,
         @Nullable Long minLength,
         @Nullable Long maxLength,
         @Nullable Long minItems,
         @Nullable Long maxItems,
-        boolean uniqueItems,
         @Nullable Long minProperties,
         @Nullable Long maxProperties,
         List<StructuralSchema> allOf,
@@ -38,9 +43,6 @@ record ValueRules(
         List<StructuralSchema> oneOf,
         @Nullable StructuralSchema not,
         RuleSet validations) {
-
-    static final ValueRules NONE =
-            read(tools.jackson.databind.node.JsonNodeFactory.instance.objectNode(), false);
 
     /**
      * Reads the rules of a schema node.
@@ -51,11 +53,11 @@ record ValueRules(
         List<Rule> rules = new ArrayList<>(Rule.read(schema));
         schema.path("allOf").forEach(each -> rules.addAll(Rule.read(each)));
         List<JsonNode> enumeration = new ArrayList<>();
-        schema.path("enum").forEach(enumeration::add);
+        schema.path("enum").forEach(each -> enumeration.add(constant(each)));
         return new ValueRules(
                 StructuralSchema.texts(schema.path("required")),
                 List.copyOf(enumeration),
-                schema.path("format").asString(""),
+                SchemaFormats.effective(schema),
                 pattern(schema.path("pattern").asString("")),
                 number(schema, "minimum"),
                 schema.path("exclusiveMinimum").asBoolean(false),
@@ -66,7 +68,6 @@ record ValueRules(
                 count(schema, "maxLength"),
                 count(schema, "minItems"),
                 count(schema, "maxItems"),
-                schema.path("uniqueItems").asBoolean(false),
                 count(schema, "minProperties"),
                 count(schema, "maxProperties"),
                 schemas(schema.path("allOf")),
@@ -82,19 +83,28 @@ record ValueRules(
         return List.copyOf(schemas);
     }
 
-    private static @Nullable Pattern pattern(String text) {
-        try {
-            return text.isEmpty() ? null : Pattern.compile(text);
-        } catch (PatternSyntaxException e) {
-            return null;
-        }
+    private static @Nullable SchemaPattern pattern(String text) {
+        return text.isEmpty() ? null : SchemaPattern.of(text);
     }
 
-    private static @Nullable BigDecimal number(JsonNode schema, String name) {
-        return schema.path(name).isNumber() ? schema.get(name).decimalValue() : null;
+    private static @Nullable Double number(JsonNode schema, String name) {
+        return schema.path(name).isNumber() ? schema.get(name).doubleValue() : null;
     }
 
     private static @Nullable Long count(JsonNode schema, String name) {
         return schema.path(name).isNumber() ? schema.get(name).asLong() : null;
+    }
+
+    /** A default or an allowed value as objects have it: sorted, and with 1.0 as an integer. */
+    static JsonNode constant(JsonNode value) {
+        if (value.isString() || value.isBoolean()) {
+            return value;
+        }
+        try {
+            byte[] text = GoJson.compact(GoNumbers.of(value.deepCopy()));
+            return GoJson.sorted(GoNumbers.of(RawTree.read(text, MediaType.JSON).tree()));
+        } catch (DecodeException e) {
+            throw ApiException.badRequest(String.valueOf(e.getMessage()));
+        }
     }
 }

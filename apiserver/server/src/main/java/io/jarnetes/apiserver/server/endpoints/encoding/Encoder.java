@@ -233,7 +233,7 @@ public final class Encoder {
 
     private Pieces jsonList(Listing listing) {
         ObjectNode list =
-                head(definition.kind() + "List", definition.groupVersion().toString(), listing);
+                head(definition.listKind(), definition.groupVersion().toString(), listing);
         list.putArray("items");
         // Go writes a custom list as a map: all keys are present, and sorted.
         byte[] frame = GoJson.line(definition.custom() ? sorted(list) : list);
@@ -282,7 +282,7 @@ public final class Encoder {
         Pieces items = new Pieces();
         listing.items().forEach(each -> items.add(forms.of(each, item)));
         ObjectNode list =
-                head(definition.kind() + "List", definition.groupVersion().toString(), listing);
+                head(definition.listKind(), definition.groupVersion().toString(), listing);
         Pieces out = Pieces.of(codec.protobufListHead(list, items.size()));
         out.addAll(items);
         out.add(codec.protobufListEnd());
@@ -291,7 +291,7 @@ public final class Encoder {
 
     private Body yamlList(Listing listing) {
         ObjectNode list =
-                head(definition.kind() + "List", definition.groupVersion().toString(), listing);
+                head(definition.listKind(), definition.groupVersion().toString(), listing);
         return new YamlList(codec, versions, list, listing.items());
     }
 

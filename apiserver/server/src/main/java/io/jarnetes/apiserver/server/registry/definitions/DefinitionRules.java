@@ -1,14 +1,15 @@
 package io.jarnetes.apiserver.server.registry.definitions;
 
+import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
+import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -16,17 +17,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** CustomResourceDefinitions: names, versions, and schemas that are structural. */
 public final class DefinitionRules {
 
-    private static final List<String> TYPES =
-            List.of("array", "boolean", "integer", "number", "object", "string");
+    private static final String PRESERVES = "preserveUnknownFields";
 
-    private final FieldErrors errors;
-    private final FieldErrors structural = new FieldErrors();
-    private final SchemaStructure structure;
-
-    private DefinitionRules(FieldErrors errors) {
-        this.errors = errors;
-        this.structure = new SchemaStructure(errors, structural);
-    }
+    private DefinitionRules() {}
 
     /**
      * Checks a new or changed definition.
@@ -39,49 +32,41 @@ public final class DefinitionRules {
             @Nullable ObjectNode old,
             SchemaCheck defaults,
             FieldErrors errors) {
-        new DefinitionRules(errors).definition(definition, old == null);
-        ApiApproval.validate(definition, old, errors);
+        List<JsonNode> stored =
+                Trees.items(old, "spec", "versions").stream()
+                        .map(VersionParts::schema)
+                        .filter(JsonNode::isObject)
+                        .toList();
+        JsonNode spec = definition.path("spec");
+        String name = Meta.name(definition);
+        if (old == null
+                && !name.equals(Trees.text(spec, "names", "plural") + "." + text(spec, "group"))) {
+            errors.invalid("metadata.name", name, "must be spec.names.plural+\".\"+spec.group");
+        }
+        Set<FieldError> found = new LinkedHashSet<>(spec(spec, stored, defaults));
+        if (old != null && !found.isEmpty()) {
+            // A server with fewer rules may have stored it, and it must still be possible to change
+            // it.
+            spec(old.path("spec"), stored, defaults).forEach(found::remove);
+        }
+        found.forEach(errors::add);
         storedVersions(definition, errors);
-        if (errors.isEmpty()) {
-            schemas(definition, old, SchemaExpressions::check, errors);
-        }
-        if (errors.isEmpty()) {
-            schemas(definition, old, defaults, errors);
-        }
-    }
-
-    /** Checks the schemas; unchanged ones were accepted before and aren't checked again. */
-    private static void schemas(
-            ObjectNode definition,
-            @Nullable ObjectNode old,
-            SchemaCheck check,
-            FieldErrors errors) {
-        Set<JsonNode> known = new HashSet<>();
-        if (old != null) {
-            old.path("spec").path("versions").forEach(each -> known.add(each.path("schema")));
-        }
-        JsonNode versions = definition.path("spec").path("versions");
-        IntFunction<String> places = places(versions);
-        int index = 0;
-        for (JsonNode version : versions) {
-            String at = places.apply(index++);
-            if (known.add(version.path("schema"))) {
-                check.check(version.path("schema").path("openAPIV3Schema"), at, errors);
-            }
+        ApiApproval.validate(definition, old, errors);
+        if (Trees.flag(spec, PRESERVES) && !Trees.flag(old, "spec", PRESERVES)) {
+            errors.invalid(
+                    "spec." + PRESERVES,
+                    true,
+                    "cannot set to true, set x-kubernetes-preserve-unknown-fields to true in"
+                            + " spec.versions[*].schema instead");
         }
     }
 
-    /**
-     * The paths of the schemas in errors. If all versions have the same schema, upstream's errors
-     * name a single one.
-     */
-    private static IntFunction<String> places(JsonNode versions) {
-        JsonNode first = versions.path(0).path("schema");
-        boolean shared = versions.valueStream().allMatch(each -> each.path("schema").equals(first));
-        return index ->
-                shared
-                        ? "spec.validation.openAPIV3Schema"
-                        : "spec.versions[" + index + "].schema.openAPIV3Schema";
+    /** Checks a write to the status. Names that the spec has were checked there. */
+    public static void validateStatus(ObjectNode definition, FieldErrors errors) {
+        JsonNode accepted = definition.path("status").path("acceptedNames");
+        if (!accepted.equals(definition.path("spec").path("names"))) {
+            DefinitionNames.check(accepted, "status.acceptedNames", errors);
+        }
     }
 
     /** Checks fields that can't change once the resource is served. */
@@ -96,6 +81,7 @@ public final class DefinitionRules {
         JsonNode now = definition.path("spec");
         JsonNode before = old.path("spec");
         if (established) {
+            ConversionRules.checkBundle(now, before, errors);
             fixed(now, before, "scope", "spec.", errors);
             fixed(now.path("names"), before.path("names"), "kind", "spec.names.", errors);
         }
@@ -116,6 +102,10 @@ public final class DefinitionRules {
      */
     private static void storedVersions(ObjectNode definition, FieldErrors errors) {
         JsonNode stored = definition.path("status").path("storedVersions");
+        if (stored.isEmpty()) {
+            errors.invalid("status.storedVersions", null, "must have at least one stored version");
+            return;
+        }
         List<String> left = new ArrayList<>();
         stored.forEach(each -> left.add(each.asString("")));
         for (JsonNode version : definition.path("spec").path("versions")) {
@@ -145,73 +135,76 @@ public final class DefinitionRules {
         }
     }
 
-    private void definition(ObjectNode definition, boolean isNew) {
-        JsonNode spec = definition.path("spec");
-        JsonNode names = spec.path("names");
-        String group = text(spec, "group");
-        String name = definition.path("metadata").path("name").asString("");
-        if (isNew && !name.equals(text(names, "plural") + "." + group)) {
-            errors.invalid("metadata.name", name, "must be spec.names.plural+\".\"+spec.group");
+    private static List<FieldError> spec(
+            JsonNode spec, List<JsonNode> stored, SchemaCheck defaults) {
+        FieldErrors errors = new FieldErrors();
+        JsonNode versions = spec.path("versions");
+        VersionParts parts =
+                new VersionParts(versions, new SchemaRules(stored, defaults, errors), errors);
+        group(text(spec, "group"), errors);
+        oneOf(text(spec, "scope"), List.of("Cluster", "Namespaced"), "spec.scope", errors);
+        schemasExist(spec, errors);
+        parts.checkOwn();
+        versions(versions, errors);
+        for (String name : List.of("plural", "singular", "kind", "listKind")) {
+            if (Trees.text(spec, "names", name).isEmpty()) {
+                errors.required("spec.names." + name, "");
+            }
         }
+        DefinitionNames.check(spec.path("names"), "spec.names", errors);
+        parts.checkShared();
+        ConversionRules.check(spec, errors);
+        return errors.all();
+    }
+
+    private static void group(String group, FieldErrors errors) {
+        List<String> complaints = NameRules.dns1123Subdomain(group);
         if (group.isEmpty()) {
             errors.required("spec.group", "");
-        } else if (!NameRules.dns1123Subdomain(group).isEmpty()) {
-            errors.invalid(
-                    "spec.group", group, String.join(",", NameRules.dns1123Subdomain(group)));
+        } else if (!complaints.isEmpty()) {
+            errors.invalid("spec.group", group, String.join(",", complaints));
         } else if (!group.contains(".")) {
             errors.invalid("spec.group", group, "should be a domain with at least one dot");
         }
-        scope(text(spec, "scope"));
-        versions(spec.path("versions"));
-        names(names);
-        conversion(spec.path("conversion"));
     }
 
-    private void scope(String scope) {
-        List<String> scopes = List.of("Cluster", "Namespaced");
-        if (scope.isEmpty()) {
-            errors.required("spec.scope", "");
-        } else if (!scopes.contains(scope)) {
-            errors.notSupported("spec.scope", scope, scopes);
+    static void oneOf(String value, List<String> allowed, String at, FieldErrors errors) {
+        if (value.isEmpty()) {
+            errors.required(at, "");
+        } else if (!allowed.contains(value)) {
+            errors.notSupported(at, value, allowed);
         }
     }
 
-    private void conversion(JsonNode conversion) {
-        List<String> strategies = List.of("None", "Webhook");
-        String strategy = text(conversion, "strategy");
-        if (!strategy.isEmpty() && !strategies.contains(strategy)) {
-            errors.notSupported("spec.conversion.strategy", strategy, strategies);
-        }
-    }
-
-    private void versions(JsonNode versions) {
-        Set<String> seen = new HashSet<>();
-        Set<JsonNode> checked = new HashSet<>();
-        IntFunction<String> places = places(versions);
-        int stored = 0;
-        for (int i = 0; i < versions.size(); i++) {
-            if (!schema(versions.path(i)).isObject()) {
+    private static void schemasExist(JsonNode spec, FieldErrors errors) {
+        for (int i = 0; i < spec.path("versions").size(); i++) {
+            JsonNode schema = VersionParts.schema(spec.path("versions").path(i));
+            if (!schema.isObject()) {
                 errors.required("spec.versions[" + i + "].schema.openAPIV3Schema", "");
+            } else if (Trees.flag(spec, PRESERVES)) {
+                Keywords.walk(schema, each -> noDefault(each, errors));
             }
         }
-        int index = 0;
-        for (JsonNode version : versions) {
-            String at = "spec.versions[" + index++ + "]";
-            stored += version.path("storage").asBoolean(false) ? 1 : 0;
-            seen.add(text(version, "name"));
-            label(at + ".name", text(version, "name"));
-            VersionParts.check(version, versions.size() == 1 ? "spec" : at, errors);
-            if (schema(version).isObject() && checked.add(version.path("schema"))) {
-                new DefinitionRules(errors).root(schema(version), places.apply(index - 1));
-            }
+    }
+
+    private static void noDefault(JsonNode schema, FieldErrors errors) {
+        if (Keywords.has(schema, "default")) {
+            errors.invalid(
+                    "spec." + PRESERVES,
+                    true,
+                    "must be false in order to use defaults in the schema");
         }
-        if (seen.size() < versions.size()) {
+    }
+
+    private static void versions(JsonNode versions, FieldErrors errors) {
+        if (versions.valueStream().map(each -> text(each, "name")).distinct().count()
+                < versions.size()) {
             errors.invalid(
                     "spec.versions",
                     InternalVersions.of(versions),
                     "must contain unique version names");
         }
-        if (stored != 1) {
+        if (versions.valueStream().filter(each -> Trees.flag(each, "storage")).count() != 1) {
             errors.invalid(
                     "spec.versions",
                     InternalVersions.of(versions),
@@ -219,111 +212,10 @@ public final class DefinitionRules {
         }
         // Upstream's internal type has the name of the first version once more, and checks it
         // there, too.
-        label("spec.version", text(versions.path(0), "name"));
-    }
-
-    private static JsonNode schema(JsonNode version) {
-        return version.path("schema").path("openAPIV3Schema");
-    }
-
-    private void label(String at, String name) {
-        List<String> complaints = NameRules.dns1035Label(name);
-        if (!complaints.isEmpty()) {
-            errors.invalid(at, name, String.join(",", complaints));
+        String first = text(versions.path(0), "name");
+        if (!first.isEmpty()) {
+            DefinitionNames.label(first, "spec.version", errors);
         }
-    }
-
-    private void names(JsonNode names) {
-        for (String each : List.of("plural", "singular", "kind", "listKind")) {
-            String at = "spec.names." + each;
-            String name = text(names, each);
-            if (name.isEmpty()) {
-                errors.required(at, "");
-                continue;
-            }
-            boolean kind = each.endsWith("ind");
-            List<String> complaints =
-                    NameRules.dns1035Label(kind ? name.toLowerCase(java.util.Locale.ROOT) : name);
-            if (!complaints.isEmpty()) {
-                String prefix = kind ? "may have mixed case, but should otherwise match: " : "";
-                errors.invalid(at, name, prefix + String.join(",", complaints));
-            }
-        }
-        int index = 0;
-        for (JsonNode name : names.path("shortNames")) {
-            label("spec.names.shortNames[" + index++ + "]", name.asString(""));
-        }
-        if (text(names, "kind").equals(text(names, "listKind")) && !text(names, "kind").isEmpty()) {
-            errors.invalid(
-                    "spec.names.listKind",
-                    names.path("listKind"),
-                    "kind and listKind may not be the same");
-        }
-    }
-
-    /**
-     * Checks the schema of a resource. Whether it is structural is only checked if it has no other
-     * errors.
-     */
-    private void root(JsonNode schema, String at) {
-        int before = errors.all().size();
-        String type = text(schema, "type");
-        if (type.isEmpty()) {
-            structural.required(at + ".type", "must not be empty at the root");
-        } else if (!type.equals("object")) {
-            structural.invalid(at + ".type", type, "must be object at the root");
-        }
-        structure.check(schema, at, true);
-        schema(schema, at);
-        if (errors.all().size() == before) {
-            structural.all().forEach(errors::add);
-        }
-    }
-
-    /** Checks one node; in a structural schema, each has a type. */
-    private void schema(JsonNode schema, String at) {
-        String type = text(schema, "type");
-        boolean open =
-                schema.path("x-kubernetes-int-or-string").asBoolean(false)
-                        || schema.path("x-kubernetes-preserve-unknown-fields").asBoolean(false);
-        if (!type.isEmpty() && !TYPES.contains(type)) {
-            errors.notSupported(at + ".type", type, TYPES);
-        }
-        if (type.equals("null")) {
-            errors.forbidden(
-                    at + ".type", "type cannot be set to null, use nullable as an alternative");
-        }
-        RuleTexts.check(schema, at, errors);
-        for (Map.Entry<String, JsonNode> each : schema.path("properties").properties()) {
-            child(each.getValue(), at + ".properties[" + each.getKey() + "]", "object fields");
-        }
-        if (schema.path("items").isObject()) {
-            child(schema.path("items"), at + ".items", "array items");
-        } else if (type.equals("array") && !open) {
-            structural.required(at + ".items", "must be specified");
-        }
-        if (schema.path("additionalProperties").isObject()) {
-            child(
-                    schema.path("additionalProperties"),
-                    at + ".additionalProperties",
-                    "object fields");
-            if (!schema.path("properties").isEmpty()) {
-                errors.forbidden(
-                        at + ".additionalProperties",
-                        "additionalProperties and properties are mutual exclusive");
-            }
-        }
-    }
-
-    private void child(JsonNode schema, String at, String what) {
-        boolean open =
-                schema.path("x-kubernetes-int-or-string").asBoolean(false)
-                        || schema.path("x-kubernetes-preserve-unknown-fields").asBoolean(false);
-        if (text(schema, "type").isEmpty() && !open) {
-            structural.required(at + ".type", "must not be empty for specified " + what);
-        }
-        structure.check(schema, at, false);
-        schema(schema, at);
     }
 
     private static String text(JsonNode node, String field) {

@@ -104,7 +104,7 @@ final class InternalVersions {
         node.set(goName(name), shared || value.isMissingNode() ? null : form.apply(value));
     }
 
-    private static JsonNode schema(JsonNode schema) {
+    static JsonNode schema(JsonNode schema) {
         if (!schema.isObject()) {
             return NODES.nullNode();
         }
@@ -123,7 +123,7 @@ final class InternalVersions {
         return node;
     }
 
-    private static JsonNode part(String name, JsonNode value) {
+    static JsonNode part(String name, JsonNode value) {
         return switch (name) {
             case "not" -> schema(value);
             case "allOf", "anyOf", "oneOf" -> {
@@ -131,7 +131,7 @@ final class InternalVersions {
                 value.forEach(each -> list.add(schema(each)));
                 yield list;
             }
-            case "properties" -> {
+            case "properties", "patternProperties", "definitions" -> {
                 ObjectNode map = NODES.objectNode();
                 TreeMap<String, JsonNode> sorted = new TreeMap<>();
                 value.properties().forEach(each -> sorted.put(each.getKey(), each.getValue()));
@@ -141,9 +141,9 @@ final class InternalVersions {
             case "items" -> {
                 ObjectNode items = NODES.objectNode();
                 items.set("Schema", schema(value));
-                yield items.putNull("JSONSchemas");
+                yield items.set("JSONSchemas", value.isArray() ? part("allOf", value) : null);
             }
-            case "additionalProperties" -> {
+            case "additionalProperties", "additionalItems" -> {
                 ObjectNode values = NODES.objectNode();
                 values.put("Allows", value.isObject() || value.asBoolean(false));
                 values.set("Schema", schema(value));
@@ -174,7 +174,7 @@ final class InternalVersions {
         return value;
     }
 
-    private static String goName(String name) {
+    static String goName(String name) {
         StringBuilder go = new StringBuilder();
         for (String word : name.replace("x-kubernetes-", "x-").replace("$", "").split("-")) {
             go.append(Character.toUpperCase(word.charAt(0))).append(word.substring(1));

@@ -3,8 +3,6 @@ package io.jarnetes.apiserver.server.registry.definitions;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /** Checks the parts of {@code x-kubernetes-validations} that need no compilation of expressions. */
@@ -16,8 +14,6 @@ final class RuleTexts {
                     "FieldValueInvalid",
                     "FieldValueForbidden",
                     "FieldValueDuplicate");
-    private static final Pattern STEP =
-            Pattern.compile("\\.([^.\\[\\]]+)|\\['((?:[^'\\\\]|\\\\.)*+)']");
 
     private RuleTexts() {}
 
@@ -46,9 +42,9 @@ final class RuleTexts {
             errors.required(at + ".rule", "rule is not specified");
         } else if (!message.isEmpty() && message.isBlank()) {
             errors.invalid(at + ".message", message, "must be non-empty if specified");
-        } else if (message.strip().contains("\n")) {
+        } else if (breaksLine(message.strip())) {
             errors.invalid(at + ".message", message, "must not contain line breaks");
-        } else if (text.contains("\n") && message.isBlank()) {
+        } else if (breaksLine(text) && message.isBlank()) {
             errors.required(
                     at + ".message", "message must be specified if rule contains line breaks");
         }
@@ -67,31 +63,15 @@ final class RuleTexts {
         if (path.isBlank()) {
             errors.invalid(at, path, "must be non-empty if specified");
         }
-        if (path.contains("\n")) {
+        if (breaksLine(path)) {
             errors.invalid(at, path, "must not contain line breaks");
         }
-        if (!leads(path, schema)) {
+        if (!FieldPath.resolve(path, schema, true).error().isEmpty()) {
             errors.invalid(at, path, "must be a valid path");
         }
     }
 
-    /** Whether a path such as {@code .a['b']} leads to a field of the schema. */
-    private static boolean leads(String path, JsonNode schema) {
-        Matcher steps = STEP.matcher(path);
-        JsonNode place = schema;
-        int at = 0;
-        while (steps.find() && steps.start() == at) {
-            String key = steps.group(1) == null ? steps.group(2) : steps.group(1);
-            String name = String.valueOf(key).replaceAll("\\\\(.)", "$1");
-            place =
-                    place.path("properties").isObject()
-                            ? place.path("properties").path(name)
-                            : place.path("additionalProperties");
-            if (!place.isObject()) {
-                return false;
-            }
-            at = steps.end();
-        }
-        return at == path.length();
+    private static boolean breaksLine(String text) {
+        return text.indexOf('\n') >= 0 || text.indexOf('\r') >= 0;
     }
 }

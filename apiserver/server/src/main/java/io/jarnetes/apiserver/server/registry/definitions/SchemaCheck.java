@@ -11,7 +11,7 @@ public interface SchemaCheck {
     SchemaCheck NONE = (schema, at, errors) -> {};
 
     /**
-     * @param schema a structural schema without other errors
+     * @param schema of a whole resource
      * @param at its path in the definition
      */
     void check(JsonNode schema, String at, FieldErrors errors);

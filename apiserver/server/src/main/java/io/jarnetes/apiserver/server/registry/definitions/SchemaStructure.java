@@ -1,233 +1,206 @@
 package io.jarnetes.apiserver.server.registry.definitions;
 
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
+import static io.jarnetes.apiserver.server.registry.definitions.Keywords.ADDITIONAL;
+import static io.jarnetes.apiserver.server.registry.definitions.Keywords.EMBEDDED;
+import static io.jarnetes.apiserver.server.registry.definitions.Keywords.INT_OR_STRING;
+import static io.jarnetes.apiserver.server.registry.definitions.Keywords.PRESERVES;
+import static io.jarnetes.apiserver.server.registry.definitions.Keywords.has;
+
+import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.kubemodel.Trees;
-import java.util.HashSet;
+import io.jarnetes.text.regexp.GoRegexp;
+import io.jarnetes.text.regexp.RegexpException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.BooleanNode;
 
 /**
- * Checks the parts that make a schema structural besides its types: metadata, keys of lists, nested
- * conditions.
+ * Checks that a schema is structural: every node has a type, and conditions such as {@code anyOf}
+ * only restrict what is declared outside of them.
  */
 final class SchemaStructure {
 
-    private static final String LIST_TYPE = "x-kubernetes-list-type";
-    private static final String LIST_KEYS = "x-kubernetes-list-map-keys";
-    private static final String EMBEDDED = "x-kubernetes-embedded-resource";
-    private static final String PRESERVES = "x-kubernetes-preserve-unknown-fields";
-    private static final List<String> LIST_TYPES = List.of("atomic", "map", "set");
+    private static final String ROOT = "at the root";
 
-    /** Keywords that only the schema itself may have, not the conditions within it. */
-    private static final Map<String, String> ONLY_OUTSIDE =
+    /** Keywords that conditions may not have, by what they must be instead. */
+    private static final Map<String, List<String>> ONLY_OUTSIDE =
             Map.of(
-                    "type",
-                    "must be empty to be structural",
-                    "title",
-                    "must be empty to be structural",
-                    "description",
-                    "must be empty to be structural",
-                    "default",
-                    "must be undefined to be structural",
-                    "additionalProperties",
-                    "must be undefined to be structural",
-                    "nullable",
-                    "must be false to be structural",
-                    PRESERVES,
-                    "must be false to be structural",
-                    EMBEDDED,
-                    "must be false to be structural",
-                    "x-kubernetes-int-or-string",
-                    "must be false to be structural");
+                    "empty",
+                            List.of(
+                                    "type",
+                                    "title",
+                                    "description",
+                                    Keywords.LIST_KEYS,
+                                    Keywords.RULES),
+                    "undefined",
+                            List.of("default", ADDITIONAL, Keywords.LIST_TYPE, Keywords.MAP_TYPE),
+                    "false", List.of("nullable", PRESERVES, EMBEDDED, INT_OR_STRING));
 
-    /** Keywords of OpenAPI that definitions may not use; references could be circular. */
-    private static final List<String> UNSUPPORTED =
-            List.of(
-                    "id",
-                    "additionalItems",
-                    "patternProperties",
-                    "definitions",
-                    "dependencies",
-                    "$ref");
+    private final FieldErrors errors = new FieldErrors();
 
-    private final FieldErrors errors;
-    private final FieldErrors structural;
+    private SchemaStructure() {}
 
-    /**
-     * @param errors receives errors that no schema may have
-     * @param structural receives errors that only structural schemas may not have
-     */
-    SchemaStructure(FieldErrors errors, FieldErrors structural) {
-        this.errors = errors;
-        this.structural = structural;
+    /** Checks the schema of a resource; the errors are sorted, as upstream's. */
+    static void check(JsonNode schema, String at, FieldErrors errors) {
+        SchemaStructure structure = new SchemaStructure();
+        structure.root(schema, at);
+        structure.errors.all().stream()
+                .sorted(Comparator.comparing(FieldError::toString))
+                .forEach(errors::add);
+    }
+
+    private void root(JsonNode schema, String at) {
+        node(schema, at, ROOT);
+        String type = Trees.text(schema, "type");
+        if (!type.isEmpty() && !type.equals("object")) {
+            errors.invalid(at + ".type", type, "must be object " + ROOT);
+        }
+        if (has(schema, ADDITIONAL)) {
+            errors.forbidden(at + "." + ADDITIONAL, "must not be used " + ROOT);
+        }
+        JsonNode metadata = schema.path("properties").path("metadata");
+        if (!Keywords.hasOnly(metadata, "type", "properties", "default")
+                || !Set.of("name", "generateName")
+                        .containsAll(metadata.path("properties").propertyNames())) {
+            errors.forbidden(
+                    at + ".properties[metadata]",
+                    "must not specify anything other than name and generateName, but metadata"
+                            + " is implicitly specified");
+        }
+        // Upstream asks this only of the root's conditions, and published definitions rely on that.
+        Keywords.conditions(schema).forEach((step, each) -> declared(each, at + step, schema, at));
     }
 
     /**
-     * Checks one node of a schema.
-     *
-     * @param root whether it is the schema of the whole resource
+     * @param where the node's role, in the words of the error for a missing type
      */
-    void check(JsonNode schema, String at, boolean root) {
-        unsupported(schema, at);
-        if (schema.path("uniqueItems").asBoolean(false)) {
-            errors.forbidden(
-                    at + ".uniqueItems",
-                    "uniqueItems cannot be set to true since the runtime complexity becomes"
-                            + " quadratic");
+    private void node(JsonNode schema, String at, String where) {
+        if (has(schema, EMBEDDED)) {
+            embedded(schema, at);
+        } else if (!has(schema, "type") && !has(schema, INT_OR_STRING) && !has(schema, PRESERVES)) {
+            errors.required(at + ".type", "must not be empty " + where);
         }
-        if (schema.has(PRESERVES) && !schema.path(PRESERVES).asBoolean(true)) {
-            errors.invalid(at + "." + PRESERVES, false, "must be true or undefined");
+        if (Trees.text(schema, "type").equals("array") && !schema.path("items").isObject()) {
+            errors.required(at + ".items", "must be specified");
         }
-        String pattern = Trees.text(schema, "pattern");
+        for (String keyword : List.of(PRESERVES, EMBEDDED)) {
+            if (has(schema, INT_OR_STRING) && has(schema, keyword)) {
+                errors.invalid(
+                        at + "." + keyword, true, "must be false if " + INT_OR_STRING + " is true");
+            }
+        }
+        if (where.equals(ROOT) || has(schema, EMBEDDED)) {
+            typeAndMetadata(schema.path("properties"), at);
+        }
+        conditions(schema, at, true, true);
+        for (Map.Entry<String, JsonNode> each : Keywords.parts(schema).entrySet()) {
+            String role = each.getKey().equals(".items") ? "array items" : "object fields";
+            node(each.getValue(), at + each.getKey(), "for specified " + role);
+        }
+    }
+
+    private void embedded(JsonNode schema, String at) {
+        Keywords.require(schema, "type", "object", EMBEDDED + " is true", at, errors);
+        if (has(schema, ADDITIONAL)) {
+            errors.forbidden(at + "." + ADDITIONAL, "must not be used if " + EMBEDDED + " is set");
+        }
+        if (!has(schema, PRESERVES) && !has(schema, "properties")) {
+            errors.required(
+                    at + ".properties",
+                    "must not be empty if " + EMBEDDED + " is true without " + PRESERVES);
+        }
+    }
+
+    private void typeAndMetadata(JsonNode properties, String at) {
+        for (String name : Keywords.TYPE_AND_METADATA) {
+            String wanted = name.equals("metadata") ? "object" : "string";
+            String type = Trees.text(properties, name, "type");
+            if (properties.has(name) && !type.equals(wanted)) {
+                errors.invalid(at + ".properties[" + name + "].type", type, "must be " + wanted);
+            }
+        }
+    }
+
+    /**
+     * @param twoTypes whether {@code anyOf} may say "integer or string" here, as it may in a
+     *     declared node and in the first of its {@code allOf}
+     */
+    private void conditions(JsonNode schema, String at, boolean declared, boolean twoTypes) {
+        pattern(Trees.text(schema, "pattern"), at);
+        JsonNode anyOf = schema.path("anyOf");
+        boolean exempt =
+                twoTypes
+                        && anyOf.size() == 2
+                        && isOnly(anyOf.path(0), "integer")
+                        && isOnly(anyOf.path(1), "string");
+        Keywords.conditions(schema)
+                .forEach((step, condition) -> {
+                    if (!exempt || !step.startsWith(".anyOf")) {
+                        condition(condition, at + step, declared && step.equals(".allOf[0]"));
+                    }
+                });
+    }
+
+    private static boolean isOnly(JsonNode schema, String type) {
+        return Trees.text(schema, "type").equals(type) && Keywords.hasOnly(schema, "type");
+    }
+
+    private void pattern(String pattern, String at) {
+        if (pattern.isEmpty()) {
+            return;
+        }
         try {
-            Pattern.compile(pattern);
-        } catch (PatternSyntaxException e) {
+            GoRegexp.compile(pattern);
+        } catch (RegexpException e) {
             errors.invalid(
                     at + ".pattern",
                     pattern,
                     "must be a valid regular expression, but isn't: " + e.getMessage());
         }
-        list(schema, at);
-        if (root || schema.path(EMBEDDED).asBoolean(false)) {
-            whole(schema, at, root);
-        }
-        conditions(schema, schema, at);
     }
 
-    private void unsupported(JsonNode schema, String at) {
-        for (String name : UNSUPPORTED) {
-            if (schema.hasNonNull(name)) {
-                errors.forbidden(at + "." + name, name + " is not supported");
+    private void condition(JsonNode condition, String at, boolean twoTypes) {
+        boolean closed = condition.path(ADDITIONAL).equals(BooleanNode.FALSE);
+        ONLY_OUTSIDE.forEach((instead, keywords) -> {
+            for (String keyword : keywords) {
+                if (has(condition, keyword) && !(closed && keyword.equals(ADDITIONAL))) {
+                    errors.forbidden(
+                            at + "." + keyword, "must be " + instead + " to be structural");
+                }
             }
+        });
+        if (condition.path("properties").has("metadata")) {
+            errors.forbidden(
+                    at + ".properties[metadata]", "must not be specified in a nested context");
         }
-        if (schema.path("items").isArray()) {
-            errors.forbidden(at + ".items", "items must be a schema object and not an array");
-        }
-        for (Map.Entry<String, JsonNode> each : schema.path("definitions").properties()) {
-            unsupported(each.getValue(), at + ".definitions[" + each.getKey() + "]");
-        }
+        conditions(condition, at, false, twoTypes);
+        restricted(condition).forEach((step, part) -> condition(part, at + step, false));
     }
 
-    /** Checks an object that has its own kind and metadata. */
-    private void whole(JsonNode schema, String at, boolean root) {
-        JsonNode properties = schema.path("properties");
-        for (String name : List.of("kind", "apiVersion")) {
-            String type = Trees.text(properties, name, "type");
-            if (properties.has(name) && !type.equals("string")) {
-                structural.invalid(at + ".properties[" + name + "].type", type, "must be string");
-            }
-        }
-        JsonNode metadata = properties.path("metadata");
-        if (metadata.isObject()) {
-            String place = at + ".properties[metadata]";
-            String type = Trees.text(metadata, "type");
-            if (!type.equals("object")) {
-                structural.invalid(place + ".type", type, "must be object");
-            }
-            Set<String> declared = new HashSet<>(metadata.path("properties").propertyNames());
-            declared.removeAll(Set.of("name", "generateName"));
-            Set<String> fields = new HashSet<>(metadata.propertyNames());
-            fields.removeAll(Set.of("type", "description", "properties", "default"));
-            if (root && !(declared.isEmpty() && fields.isEmpty())) {
-                structural.forbidden(
-                        place,
-                        "must not specify anything other than name and generateName, but metadata"
-                                + " is implicitly specified");
-            }
-        }
-        if (!root && !schema.path(PRESERVES).asBoolean(false) && properties.isEmpty()) {
-            structural.required(
-                    at + ".properties",
-                    "must not be empty if x-kubernetes-embedded-resource is true without"
-                            + " x-kubernetes-preserve-unknown-fields");
-        }
+    /** The parts of a value that a condition may speak of. */
+    private static Map<String, JsonNode> restricted(JsonNode condition) {
+        Map<String, JsonNode> parts = Keywords.parts(condition);
+        parts.remove("." + ADDITIONAL);
+        return parts;
     }
 
-    private void list(JsonNode schema, String at) {
-        String listType = Trees.text(schema, LIST_TYPE);
-        List<String> keys = Trees.texts(schema, LIST_KEYS);
-        String type = Trees.text(schema, "type");
-        if (!listType.isEmpty() && !type.equals("array")) {
-            errors.invalid(
-                    at + ".type", type, "must be array if x-kubernetes-list-type is specified");
-        }
-        if (!listType.isEmpty() && !LIST_TYPES.contains(listType)) {
-            errors.notSupported(at + "." + LIST_TYPE, listType, LIST_TYPES);
-        }
-        if (!listType.equals("map")) {
-            if (!keys.isEmpty() && listType.isEmpty()) {
-                errors.required(
-                        at + "." + LIST_TYPE,
-                        "must be map if x-kubernetes-list-map-keys is non-empty");
-            } else if (!keys.isEmpty()) {
-                errors.invalid(
-                        at + "." + LIST_TYPE,
-                        listType,
-                        "must be map if x-kubernetes-list-map-keys is non-empty");
-            }
+    /** Checks that everything which a condition names is declared outside of it. */
+    private void declared(
+            JsonNode condition, String at, @Nullable JsonNode outside, String outsideAt) {
+        if (outside == null) {
+            errors.required(outsideAt, "because it is defined in " + at);
             return;
         }
-        if (keys.isEmpty()) {
-            errors.required(
-                    at + "." + LIST_KEYS, "must not be empty if x-kubernetes-list-type is map");
-        }
-        keys(schema.path("items"), keys, at);
-    }
-
-    private void keys(JsonNode items, List<String> keys, String at) {
-        for (String key : keys) {
-            JsonNode property = items.path("properties").path(key);
-            if (!property.isObject()) {
-                errors.invalid(
-                        at + "." + LIST_KEYS, keys, "entries must all be names of item properties");
-            } else if (!property.has("default") && !Trees.texts(items, "required").contains(key)) {
-                errors.required(
-                        at + ".items.properties[" + key + "].default",
-                        "this property is in x-kubernetes-list-map-keys, so it must have a default"
-                                + " or be a required property");
-            }
-        }
-    }
-
-    /**
-     * Checks conditions, which may restrict what is declared outside of them, but declare nothing
-     * themselves.
-     */
-    private void conditions(JsonNode schema, JsonNode outside, String at) {
-        for (String name : List.of("allOf", "anyOf", "oneOf")) {
-            int index = 0;
-            for (JsonNode condition : schema.path(name)) {
-                condition(condition, outside, at + "." + name + "[" + index++ + "]");
-            }
-        }
-        if (schema.path("not").isObject()) {
-            condition(schema.path("not"), outside, at + ".not");
-        }
-    }
-
-    private void condition(JsonNode condition, JsonNode outside, String at) {
-        unsupported(condition, at);
-        boolean either = outside.path("x-kubernetes-int-or-string").asBoolean(false);
-        for (Map.Entry<String, JsonNode> each : condition.properties()) {
-            String why = ONLY_OUTSIDE.get(each.getKey());
-            boolean typeOfBoth = either && each.getKey().equals("type");
-            if (why != null && !typeOfBoth) {
-                structural.forbidden(at + "." + each.getKey(), why);
-            }
-        }
-        conditions(condition, outside, at);
-        for (Map.Entry<String, JsonNode> each : condition.path("properties").properties()) {
-            condition(
-                    each.getValue(),
-                    outside.path("properties").path(each.getKey()),
-                    at + ".properties[" + each.getKey() + "]");
-        }
-        if (condition.path("items").isObject()) {
-            condition(condition.path("items"), outside.path("items"), at + ".items");
-        }
+        Keywords.conditions(condition)
+                .forEach((step, each) -> declared(each, at + step, outside, outsideAt));
+        Map<String, JsonNode> parts = Keywords.parts(outside);
+        restricted(condition)
+                .forEach((step, part) ->
+                        declared(part, at + step, parts.get(step), outsideAt + step));
     }
 }

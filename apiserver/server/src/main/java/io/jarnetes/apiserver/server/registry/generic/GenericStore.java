@@ -143,7 +143,7 @@ public final class GenericStore implements Store {
                         // A real create returns the object as it is read back, with derived fields
                         // filled in.
                         environment.defaulting().apply(object);
-                        return object;
+                        return storage.asRead(object);
                     }
                     Conditions.checkCreate(object);
                     try {

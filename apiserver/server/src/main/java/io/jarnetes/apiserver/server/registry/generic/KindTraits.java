@@ -178,7 +178,7 @@ public record KindTraits(
     public static final KindTraits CUSTOM =
             new KindTraits(
                     NameRule.SUBDOMAIN,
-                    Generation.BODY,
+                    Generation.FIXED, // raised by their strategy
                     false,
                     false,
                     false,

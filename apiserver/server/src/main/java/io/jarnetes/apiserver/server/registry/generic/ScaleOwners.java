@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.registry.generic;
 
 import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.kubemodel.Trees;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,17 +17,17 @@ import tools.jackson.databind.node.ObjectNode;
 final class ScaleOwners {
 
     private static final String FIELDS = "fieldsV1";
-    private static final String SPEC = "f:spec";
-    private static final String REPLICAS = "f:replicas";
+    private static final List<String> IN_SCALE = List.of("spec", "replicas");
 
     private ScaleOwners() {}
 
     /** Gives the Scale those managers of the workload that own its replicas. */
-    static void show(ObjectNode parent, ObjectNode scale) {
+    static void show(ObjectNode parent, List<String> replicas, ObjectNode scale) {
         ArrayNode owners = JsonNodeFactory.instance.arrayNode();
         for (JsonNode entry : Meta.of(parent).path("managedFields")) {
-            if (entry.path(FIELDS).path(SPEC).has(REPLICAS)) {
-                owners.add(owner((ObjectNode) entry, scale.path("apiVersion").asString("")));
+            if (owns(entry, replicas)) {
+                owners.add(
+                        owner((ObjectNode) entry, IN_SCALE, scale.path("apiVersion").asString("")));
             }
         }
         if (!owners.isEmpty()) {
@@ -38,26 +39,20 @@ final class ScaleOwners {
      * Updates the workload's managedFields after a change of its Scale: managers that lost the
      * replicas there lose them here, and new ones get them.
      */
-    static void settle(ObjectNode parent, ObjectNode scale) {
+    static void settle(ObjectNode parent, List<String> replicas, ObjectNode scale) {
         Map<List<String>, ObjectNode> now = new HashMap<>();
         for (JsonNode entry : Meta.of(scale).path("managedFields")) {
-            if (entry.path(FIELDS).path(SPEC).has(REPLICAS)) {
+            if (owns(entry, IN_SCALE)) {
                 now.put(identity(entry), (ObjectNode) entry);
             }
         }
         ArrayNode owners = JsonNodeFactory.instance.arrayNode();
         for (JsonNode entry : Meta.of(parent).path("managedFields")) {
-            boolean owned = entry.path(FIELDS).path(SPEC).has(REPLICAS);
+            boolean owned = owns(entry, replicas);
             if (!owned || now.remove(identity(entry)) != null) {
                 owners.add(entry);
-            } else if (entry.path(FIELDS).path(SPEC) instanceof ObjectNode spec) {
-                spec.remove(REPLICAS);
-                if (spec.isEmpty()) {
-                    ((ObjectNode) entry.path(FIELDS)).remove(SPEC);
-                }
-                if (!entry.path(FIELDS).isEmpty()) {
-                    owners.add(entry);
-                }
+            } else if (!emptiedBy(entry.path(FIELDS), replicas)) {
+                owners.add(entry);
             }
         }
         String version = parent.path("apiVersion").asString("");
@@ -67,19 +62,37 @@ final class ScaleOwners {
         }
         for (ObjectNode entry : now.values()) {
             // Entries of applies come before those of updates.
-            owners.insert(isApply(entry) ? applied : owners.size(), owner(entry, version));
+            owners.insert(
+                    isApply(entry) ? applied : owners.size(), owner(entry, replicas, version));
         }
         Meta.of(parent).set("managedFields", owners);
+    }
+
+    private static boolean owns(JsonNode entry, List<String> path) {
+        return Trees.present(
+                entry.path(FIELDS), path.stream().map(name -> "f:" + name).toArray(String[]::new));
+    }
+
+    /** Removes a path that the fields have, and returns whether nothing is left of them. */
+    private static boolean emptiedBy(JsonNode fields, List<String> path) {
+        String first = "f:" + path.getFirst();
+        if (path.size() == 1 || emptiedBy(fields.path(first), path.subList(1, path.size()))) {
+            ((ObjectNode) fields).remove(first);
+        }
+        return fields.isEmpty();
     }
 
     private static boolean isApply(JsonNode entry) {
         return entry.path("operation").asString("").equals("Apply");
     }
 
-    private static ObjectNode owner(ObjectNode entry, String apiVersion) {
+    private static ObjectNode owner(ObjectNode entry, List<String> path, String apiVersion) {
         ObjectNode copy = entry.deepCopy();
         copy.put("apiVersion", apiVersion);
-        copy.putObject(FIELDS).putObject(SPEC).putObject(REPLICAS);
+        ObjectNode fields = copy.putObject(FIELDS);
+        for (String name : path) {
+            fields = fields.putObject("f:" + name);
+        }
         return copy;
     }
 

@@ -25,6 +25,9 @@ public final class ScaleStore implements Store {
 
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
+    /** What a change sees as the replicas of a custom resource that has none. */
+    private static final long UNSET = Integer.MIN_VALUE;
+
     private final GenericStore store;
     private final Replicas replicas;
     private final Function<ObjectNode, String> selector;
@@ -41,6 +44,10 @@ public final class ScaleStore implements Store {
                 node = node.path(name);
             }
             return node.asLong(0);
+        }
+
+        private String field() {
+            return "the spec replicas field \"." + String.join(".", wanted) + '"';
         }
 
         private void want(ObjectNode object, long replicas) {
@@ -74,7 +81,11 @@ public final class ScaleStore implements Store {
     @Override
     public StoredObject get(RequestContext context, String name, String resourceVersion) {
         StoredObject parent = store.get(context, name, resourceVersion);
-        byte[] json = MAPPER.writeValueAsBytes(scaleOf(parent.tree()));
+        ObjectNode object = parent.tree();
+        if (lacksReplicas(object)) {
+            throw ApiException.internalError(replicas.field() + " does not exist");
+        }
+        byte[] json = MAPPER.writeValueAsBytes(scaleOf(object));
         return new StoredObject(parent.key(), parent.revision(), json);
     }
 
@@ -106,10 +117,13 @@ public final class ScaleStore implements Store {
             throw ApiException.noSuchResource();
         }
         ObjectNode old = scaleOf(parent);
+        if (lacksReplicas(parent)) {
+            Trees.child(old, "spec").put("replicas", UNSET);
+        }
         // If the context has no manager, the caller maintains the managedFields itself.
         boolean owned = context.fieldManager().isEmpty();
         if (owned) {
-            ScaleOwners.show(parent, old);
+            ScaleOwners.show(parent, replicas.wanted(), old);
         }
         ObjectNode scale = change.apply(old.deepCopy());
         admission.mutate(scale, old);
@@ -131,12 +145,27 @@ public final class ScaleStore implements Store {
         }
         replicas.want(parent, scale.path("spec").path("replicas").asLong(0));
         if (owned) {
-            ScaleOwners.settle(parent, scale);
+            ScaleOwners.settle(parent, replicas.wanted(), scale);
         }
         return parent;
     }
 
-    private static void validate(ObjectNode scale, ObjectNode parent) {
+    private boolean isCustom() {
+        return store.info().traits() == KindTraits.CUSTOM;
+    }
+
+    private boolean lacksReplicas(ObjectNode parent) {
+        return isCustom() && !Trees.present(parent, replicas.wanted().toArray(String[]::new));
+    }
+
+    private void validate(ObjectNode scale, ObjectNode parent) {
+        if (isCustom()) {
+            if (Trees.number(scale, 0, "spec", "replicas") == UNSET) {
+                throw ApiException.badRequest(replicas.field() + " cannot be empty");
+            }
+            // The rest is checked in the scaled object.
+            return;
+        }
         FieldErrors errors = new FieldErrors();
         MetaValidation.validateAgain(scale, errors);
         Field.of(scale, errors).at("spec").at("replicas").nonNegative();

@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.registry.generic;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.Environment;
+import io.jarnetes.apiserver.server.registry.ManagedTimes;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Reservation;
 import io.jarnetes.apiserver.server.registry.Strategy;
@@ -145,7 +146,7 @@ final class Updater {
         preparation.beforeCreate(context, object);
         admission.validate(object, null);
         return context.dryRun()
-                ? new UpdateStep.Keep(object)
+                ? new UpdateStep.Keep(storage.asRead(object))
                 : new UpdateStep.Write(object, ttlSeconds);
     }
 
@@ -168,6 +169,7 @@ final class Updater {
         Conditions.checkUpdate(info, object, old);
         preparation.noteWriter(context, object, old, subresource);
         admission.mutate(object, old);
+        ManagedTimes.keepIfUnchanged(object, old);
         preparation.matchNamespace(context, object);
         if (subresource.isEmpty()) {
             reservations.add(strategy.reserve(context, object, old));
@@ -175,7 +177,7 @@ final class Updater {
         before.apply(context, object, old);
         admission.validate(object, old);
         if (context.dryRun()) {
-            return new UpdateStep.Keep(object);
+            return new UpdateStep.Keep(storage.asRead(object));
         }
         return finished(object, old)
                 ? new UpdateStep.Remove(object, true)

@@ -5,11 +5,13 @@ import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.definitions.DefinitionRules;
 import io.jarnetes.apiserver.server.registry.definitions.SchemaCheck;
+import io.jarnetes.apiserver.server.registry.definitions.SchemaFormats;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -79,6 +81,16 @@ final class DefinitionStrategy implements Strategy {
     public void validateUpdate(ObjectNode definition, ObjectNode old, FieldErrors errors) {
         DefinitionRules.validate(definition, old, defaults, errors);
         DefinitionRules.validateUpdate(definition, old, errors);
+    }
+
+    @Override
+    public void validateStatusUpdate(ObjectNode definition, ObjectNode old, FieldErrors errors) {
+        DefinitionRules.validateStatus(definition, errors);
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode definition, @Nullable ObjectNode old) {
+        return SchemaFormats.warnings(definition, old);
     }
 
     @Override

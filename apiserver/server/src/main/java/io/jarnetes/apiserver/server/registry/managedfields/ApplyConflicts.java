@@ -7,23 +7,40 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Collects the managers whose fields a configuration conflicts with, in upstream's words. */
 final class ApplyConflicts {
 
     private final Map<String, List<String>> pathsByManager = new TreeMap<>();
 
-    void add(ManagedEntry entry, FieldSet contested) {
-        List<String> paths =
-                pathsByManager.computeIfAbsent(describe(entry), manager -> new ArrayList<>());
-        collect(contested, "", paths);
+    private ApplyConflicts() {}
+
+    /**
+     * @param changes by the version of a manager
+     * @param free fields that can be taken from other managers without a conflict
+     * @throws ApiException 409 if the changes touch any other of their fields
+     */
+    static void check(
+            List<ManagedEntry> others, Function<String, Comparison> changes, FieldSet free) {
+        ApplyConflicts conflicts = new ApplyConflicts();
+        for (ManagedEntry each : others) {
+            FieldSet contested =
+                    each.fields().and(changes.apply(each.apiVersion()).written()).minus(free);
+            if (!contested.isEmpty()) {
+                collect(
+                        contested,
+                        "",
+                        conflicts.pathsByManager.computeIfAbsent(
+                                describe(each), _ -> new ArrayList<>()));
+            }
+        }
+        if (!conflicts.pathsByManager.isEmpty()) {
+            throw conflicts.toException();
+        }
     }
 
-    boolean isEmpty() {
-        return pathsByManager.isEmpty();
-    }
-
-    ApiException toException() {
+    private ApiException toException() {
         List<StatusCause> causes = new ArrayList<>();
         StringBuilder text = new StringBuilder();
         pathsByManager.forEach((manager, paths) -> {
@@ -52,7 +69,7 @@ final class ApplyConflicts {
         if (!entry.subresource().isEmpty()) {
             name = name + " with subresource " + GoQuote.of(entry.subresource());
         }
-        if (!entry.operation().equals("Update")) {
+        if (entry.isApply()) {
             return name;
         }
         return name + " using " + entry.apiVersion();

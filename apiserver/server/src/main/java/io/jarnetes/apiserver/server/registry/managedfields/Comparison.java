@@ -1,22 +1,13 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
-import io.jarnetes.apiserver.schema.FieldSchema;
-import io.jarnetes.apiserver.schema.FieldSchema.ListType;
-import io.jarnetes.apiserver.schema.FieldSchema.Shape;
-import io.jarnetes.apiserver.schema.ScalarType;
-import io.jarnetes.apiserver.schema.Schema;
-import io.jarnetes.apiserver.schema.TypeSchema;
 import io.jarnetes.apiserver.server.patch.JsonEquality;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -25,207 +16,94 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class Comparison {
 
-    private final Schema schema;
     private final List<String> path = new ArrayList<>();
-    private final FieldSet added = new FieldSet();
-    private final FieldSet modified = new FieldSet();
+    private final FieldSet written = new FieldSet();
     private final FieldSet removed = new FieldSet();
 
-    private Comparison(Schema schema) {
-        this.schema = schema;
-    }
+    private Comparison() {}
 
-    /**
-     * @param type null for custom resources, whose lists are atomic and maps are not
-     */
-    static Comparison of(
-            Schema schema, @Nullable TypeSchema type, ObjectNode before, ObjectNode after) {
-        Comparison comparison = new Comparison(schema);
-        comparison.map(null, type, before, after);
+    static Comparison of(Shape shape, ObjectNode before, ObjectNode after) {
+        Comparison comparison = new Comparison();
+        comparison.map(shape, before, after);
         return comparison;
     }
 
-    FieldSet added() {
-        return added;
-    }
-
-    FieldSet modified() {
-        return modified;
+    /** The fields that are new or have another value. */
+    FieldSet written() {
+        return written;
     }
 
     FieldSet removed() {
         return removed;
     }
 
-    /** Compares one node, which the last element of the path names. */
-    private void node(
-            @Nullable FieldSchema field,
-            boolean item,
-            @Nullable JsonNode before,
-            @Nullable JsonNode after) {
-        boolean leaf = visit(field, item, before, after);
-        if (!leaf) {
-            if (before == null) {
-                added.insert(path);
-            } else if (after == null) {
-                removed.insert(path);
+    /** Compares the node at the path; it is a missing node on the side that doesn't have it. */
+    private void node(Shape shape, JsonNode before, JsonNode after) {
+        Shape.Kind was = shape.kind(before);
+        Shape.Kind is = shape.kind(after);
+        if (was == Shape.Kind.MAP || is == Shape.Kind.MAP) {
+            map(shape, before, after);
+        } else if (was == Shape.Kind.LIST || is == Shape.Kind.LIST) {
+            list(shape, before, after);
+        }
+        boolean whole =
+                was == Shape.Kind.LEAF
+                        || is == Shape.Kind.LEAF
+                        || (before.isEmpty() && after.isEmpty());
+        if (after.isMissingNode()) {
+            removed.insert(path);
+        } else if (whole && !JsonEquality.equal(before, after)) {
+            written.insert(path);
+        }
+    }
+
+    private void map(Shape shape, JsonNode before, JsonNode after) {
+        for (Map.Entry<String, JsonNode> each : before.properties()) {
+            field(shape, each.getKey(), each.getValue(), after.path(each.getKey()));
+        }
+        for (Map.Entry<String, JsonNode> each : after.properties()) {
+            if (!before.has(each.getKey())) {
+                field(shape, each.getKey(), MissingNode.getInstance(), each.getValue());
             }
         }
     }
 
-    /** Returns whether the node was treated as one field. */
-    private boolean visit(
-            @Nullable FieldSchema field,
-            boolean item,
-            @Nullable JsonNode before,
-            @Nullable JsonNode after) {
-        if (field != null && field.isUntyped(item)) {
-            return visit(null, false, before, after);
-        }
-        JsonNode some = after == null || after.isNull() ? before : after;
-        if (some instanceof ObjectNode) {
-            TypeSchema struct = struct(field, item);
-            boolean atomic = atomicMap(field, item, struct);
-            if (atomic || isEmpty(before) && isEmpty(after)) {
-                leaf(before, after);
-                return true;
-            }
-            map(field, struct, object(before), object(after));
-            return false;
-        }
-        if (some instanceof ArrayNode
-                && field != null
-                && !item
-                && (field.listType() == ListType.SET || field.listType() == ListType.MAP)) {
-            if (isEmpty(before) && isEmpty(after)) {
-                leaf(before, after);
-                return true;
-            }
-            list(field, before, after);
-            return false;
-        }
-        leaf(before, after);
-        return true;
-    }
-
-    private @Nullable TypeSchema struct(@Nullable FieldSchema field, boolean item) {
-        boolean typed =
-                field != null
-                        && field.type() == ScalarType.OBJECT
-                        && (item || field.shape() == Shape.SINGLE);
-        if (!typed || field == null) {
-            return null;
-        }
-        Optional<TypeSchema> type = schema.type(field.ref());
-        return type.orElse(null);
-    }
-
-    private static boolean atomicMap(
-            @Nullable FieldSchema field, boolean item, @Nullable TypeSchema struct) {
-        if (struct != null) {
-            return struct.atomic() || (field != null && field.atomic() && !item);
-        }
-        if (field == null) {
-            return false;
-        }
-        if (!item && field.shape() == Shape.MAP) {
-            return field.atomic();
-        }
-        return true;
-    }
-
-    private void map(
-            @Nullable FieldSchema field,
-            @Nullable TypeSchema struct,
-            @Nullable ObjectNode before,
-            @Nullable ObjectNode after) {
-        if (before != null) {
-            for (Map.Entry<String, JsonNode> each : before.properties()) {
-                entry(field, struct, each.getKey(), each.getValue(), get(after, each.getKey()));
-            }
-        }
-        if (after != null) {
-            for (Map.Entry<String, JsonNode> each : after.properties()) {
-                if (get(before, each.getKey()) == null) {
-                    entry(field, struct, each.getKey(), null, each.getValue());
-                }
-            }
-        }
-    }
-
-    private void entry(
-            @Nullable FieldSchema field,
-            @Nullable TypeSchema struct,
-            String name,
-            @Nullable JsonNode before,
-            @Nullable JsonNode after) {
+    private void field(Shape parent, String name, JsonNode before, JsonNode after) {
         // An update leaves most of an object alone, and equality is much cheaper to find than
         // differences. Only types bound the depth, and so how often a subtree is compared.
-        if (struct != null && Objects.equals(before, after)) {
-            return;
-        }
-        path.add("f:" + name);
-        if (struct != null) {
-            node(struct.field(name), false, before, after);
-        } else {
-            node(field, true, before, after);
-        }
-        path.removeLast();
-    }
-
-    private void list(FieldSchema field, @Nullable JsonNode before, @Nullable JsonNode after) {
-        Map<String, List<JsonNode>> left = elements(field, before);
-        Map<String, List<JsonNode>> right = elements(field, after);
-        TreeSet<String> all = new TreeSet<>(left.keySet());
-        all.addAll(right.keySet());
-        for (String element : all) {
-            List<JsonNode> l = left.getOrDefault(element, List.of());
-            List<JsonNode> r = right.getOrDefault(element, List.of());
-            path.add(element);
-            if (l.size() <= 1 && r.size() <= 1) {
-                node(
-                        field,
-                        true,
-                        l.isEmpty() ? null : l.getFirst(),
-                        r.isEmpty() ? null : r.getFirst());
-            } else if (!l.equals(r)) {
-                (l.isEmpty() ? added : r.isEmpty() ? removed : modified).insert(path);
-            }
+        if (parent instanceof Untyped || !before.equals(after)) {
+            path.add("f:" + name);
+            node(parent.child(name), before, after);
             path.removeLast();
         }
     }
 
-    private Map<String, List<JsonNode>> elements(FieldSchema field, @Nullable JsonNode list) {
-        Map<String, List<JsonNode>> elements = new LinkedHashMap<>();
-        if (list != null) {
-            for (JsonNode item : list) {
-                elements.computeIfAbsent(
-                                PathElements.of(schema, field, item), e -> new ArrayList<>())
-                        .add(item);
-            }
-        }
-        return elements;
-    }
-
-    private void leaf(@Nullable JsonNode before, @Nullable JsonNode after) {
-        if (before == null) {
-            added.insert(path);
-        } else if (after == null) {
-            removed.insert(path);
-        } else if (!JsonEquality.equal(before, after)) {
-            modified.insert(path);
+    private void list(Shape shape, JsonNode before, JsonNode after) {
+        Map<String, List<JsonNode>> left = PathElements.index(shape, before);
+        Map<String, List<JsonNode>> right = PathElements.index(shape, after);
+        Set<String> all = new HashSet<>(left.keySet());
+        all.addAll(right.keySet());
+        for (String element : all) {
+            path.add(element);
+            items(
+                    shape.item(),
+                    left.getOrDefault(element, List.of()),
+                    right.getOrDefault(element, List.of()));
+            path.removeLast();
         }
     }
 
-    private static boolean isEmpty(@Nullable JsonNode node) {
-        return node == null || node.isEmpty();
+    /** Compares the items that have one name. Several of them count as a single field. */
+    private void items(Shape shape, List<JsonNode> before, List<JsonNode> after) {
+        if (before.size() == 1 || after.size() == 1) {
+            node(shape, only(before), only(after));
+        }
+        if ((before.size() > 1 || after.size() > 1) && !before.equals(after)) {
+            (after.size() > 1 ? written : removed).insert(path);
+        }
     }
 
-    private static @Nullable ObjectNode object(@Nullable JsonNode node) {
-        return node instanceof ObjectNode object ? object : null;
-    }
-
-    private static @Nullable JsonNode get(@Nullable ObjectNode object, String name) {
-        return object == null ? null : object.get(name);
+    private static JsonNode only(List<JsonNode> items) {
+        return items.size() == 1 ? items.getFirst() : MissingNode.getInstance();
     }
 }

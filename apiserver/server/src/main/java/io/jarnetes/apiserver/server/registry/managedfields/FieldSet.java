@@ -20,6 +20,17 @@ final class FieldSet {
     private final TreeMap<String, FieldSet> children = new TreeMap<>();
     private boolean member;
 
+    /** Whether a client's {@code fieldsV1} has only objects, and keys of the form {@code x:…}. */
+    static boolean isWellFormed(JsonNode fieldsV1) {
+        for (Map.Entry<String, JsonNode> each : fieldsV1.properties()) {
+            if (!(each.getKey().equals(SELF) || each.getKey().startsWith(":", 1))
+                    || !isWellFormed(each.getValue())) {
+                return false;
+            }
+        }
+        return fieldsV1.isObject() || fieldsV1.isNull() || fieldsV1.isMissingNode();
+    }
+
     /** Reads {@code fieldsV1}. */
     static FieldSet parse(JsonNode fieldsV1) {
         FieldSet set = new FieldSet();
@@ -33,7 +44,7 @@ final class FieldSet {
                 FieldSet child = parse(each.getValue());
                 // An element with nothing below it is itself a member.
                 child.member |= each.getValue().isEmpty();
-                set.children.put(each.getKey(), child);
+                set.children.put(PathElements.escaped(each.getKey()), child);
             }
         }
         return set;
@@ -44,7 +55,12 @@ final class FieldSet {
         if (member && !children.isEmpty()) {
             tree.putObject(SELF);
         }
-        children.forEach((element, child) -> tree.set(element, child.toTree()));
+        children.forEach((element, child) -> {
+            ObjectNode below = child.toTree();
+            if (child.member || !below.isEmpty()) {
+                tree.set(element, below);
+            }
+        });
         return tree;
     }
 
@@ -85,10 +101,6 @@ final class FieldSet {
             node = next;
         }
         node.member = false;
-    }
-
-    FieldSet union(FieldSet other) {
-        return copy().addAll(other);
     }
 
     /** Adds the paths of another set to this one. */
@@ -145,9 +157,36 @@ final class FieldSet {
         return copy;
     }
 
-    /** A copy without the fields that the server sets in every object. */
-    FieldSet withoutSystemFields() {
-        return copy().dropSystemFields();
+    /** A copy in which each declared field is a member if anything inside it is. */
+    FieldSet withStructs(Shape shape) {
+        FieldSet copy = new FieldSet();
+        copy.member = member;
+        children.forEach((element, child) -> {
+            FieldSet below = child.withStructs(below(shape, element));
+            below.member |=
+                    element.startsWith("f:")
+                            && shape.declared(element.substring(2)) != null
+                            && !below.isEmpty();
+            copy.children.put(element, below);
+        });
+        return copy;
+    }
+
+    /** Where a schema has made a map or list atomic, whoever owned a part of it owns all of it. */
+    void collapseAtomic(Shape shape) {
+        children.forEach((element, child) -> {
+            Shape own = below(shape, element);
+            if (own.map() == Shape.Form.SEPARABLE || own.list() == Shape.Form.SEPARABLE) {
+                child.collapseAtomic(own);
+            } else if (own.scalar() == Shape.Scalar.NONE) {
+                child.children.clear();
+                child.member = true;
+            }
+        });
+    }
+
+    private static Shape below(Shape shape, String element) {
+        return element.startsWith("f:") ? shape.child(element.substring(2)) : shape.item();
     }
 
     /** Removes from this set the fields that the server sets in every object. */

@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
 import io.jarnetes.apiserver.server.tree.GoText;
+import io.jarnetes.text.GoQuote;
 import java.util.Map;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -32,5 +33,22 @@ final class GoValues {
             return GoText.of(JsonNodeFactory.instance.numberNode(node.asDouble()));
         }
         return node.isNull() ? "interface {}(nil)" : node.toString();
+    }
+
+    /** A value in a path. */
+    static String plain(JsonNode node) {
+        return switch (node.getNodeType()) {
+            case STRING -> GoQuote.of(node.stringValue());
+            case NULL -> "null";
+            case ARRAY ->
+                    node.valueStream()
+                            .map(GoValues::plain)
+                            .collect(Collectors.joining(",", "[", "]"));
+            case OBJECT ->
+                    node.propertyStream()
+                            .map(each -> each.getKey() + "=" + plain(each.getValue()))
+                            .collect(Collectors.joining());
+            default -> GoText.of(node);
+        };
     }
 }

@@ -1,11 +1,8 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
-import io.jarnetes.apiserver.schema.Schema;
-import io.jarnetes.apiserver.schema.TypeSchema;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.base.yaml.Nesting;
 import io.jarnetes.kubemodel.Trees;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -30,8 +27,7 @@ final class LastApplied {
      * The fields in the annotation whose values equal those of the object; empty for another
      * manager, or without such an annotation in this version.
      */
-    static FieldSet allowed(
-            Schema schema, @Nullable TypeSchema type, ObjectNode live, String manager) {
+    static FieldSet allowed(Shape shape, ObjectNode live, String manager) {
         String text = Meta.annotations(live).getOrDefault(ANNOTATION, "");
         if (!manager.equals(MANAGER) || text.isEmpty()) {
             return new FieldSet();
@@ -48,11 +44,8 @@ final class LastApplied {
         if (!last.path("apiVersion").equals(live.path("apiVersion"))) {
             return new FieldSet();
         }
-        Comparison differences = Comparison.of(schema, type, last, live);
-        return AppliedSet.of(schema, type, last)
-                .minus(differences.modified())
-                .minus(differences.added())
-                .minus(differences.removed());
+        Comparison differences = Comparison.of(shape, last, live);
+        return AppliedSet.of(shape, last).minus(differences.written()).minus(differences.removed());
     }
 
     /** Writes the configuration into the annotation, if the object has one. */

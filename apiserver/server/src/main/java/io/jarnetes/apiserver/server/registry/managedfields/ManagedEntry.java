@@ -1,9 +1,11 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
+import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -24,7 +26,10 @@ record ManagedEntry(
         String subresource,
         FieldSet fields) {
 
-    private static final Comparator<ManagedEntry> ORDER =
+    static final String APPLY = "Apply";
+    static final String UPDATE = "Update";
+
+    static final Comparator<ManagedEntry> ORDER =
             Comparator.comparing(ManagedEntry::operation)
                     .thenComparing(ManagedEntry::time)
                     .thenComparing(ManagedEntry::manager)
@@ -46,13 +51,17 @@ record ManagedEntry(
         return entries;
     }
 
-    /** Writes the entries in upstream's order; removes the field if there are none. */
+    /**
+     * Writes the entries that own something, in upstream's order; removes the field if there are
+     * none.
+     */
     static void write(ObjectNode object, List<ManagedEntry> entries) {
         ObjectNode metadata =
                 object.get("metadata") instanceof ObjectNode present
                         ? present
                         : object.putObject("metadata");
-        List<ManagedEntry> sorted = entries.stream().sorted(ORDER).toList();
+        List<ManagedEntry> sorted =
+                entries.stream().filter(each -> !each.fields.isEmpty()).sorted(ORDER).toList();
         if (sorted.isEmpty()) {
             metadata.remove("managedFields");
             return;
@@ -73,11 +82,48 @@ record ManagedEntry(
         return tree;
     }
 
-    boolean isSame(String otherManager, String otherOperation, String version, String sub) {
-        return manager.equals(otherManager)
-                && operation.equals(otherOperation)
-                && apiVersion.equals(version)
-                && subresource.equals(sub);
+    /** Whether an entry that a client sent can be read. */
+    static boolean isWellFormed(JsonNode entry) {
+        return List.of(APPLY, UPDATE).contains(Trees.text(entry, "operation"))
+                && !Trees.text(entry, "apiVersion").isEmpty()
+                && Trees.text(entry, "fieldsType").equals("FieldsV1")
+                && FieldSet.isWellFormed(entry.path("fieldsV1"));
+    }
+
+    /** The object without managedFields; it shares its other parts with the given one. */
+    static ObjectNode without(ObjectNode object) {
+        if (!object.path("metadata").has("managedFields")) {
+            return object;
+        }
+        ObjectNode metadata = object.objectNode().setAll(Meta.of(object));
+        metadata.remove("managedFields");
+        return object.objectNode().setAll(object).set("metadata", metadata);
+    }
+
+    boolean isApply() {
+        return operation.equals(APPLY);
+    }
+
+    /**
+     * Removes and returns the entry that this one replaces; null if there is none. A manager has
+     * one for its applies, and one for its updates in each version.
+     */
+    @Nullable ManagedEntry takePrevious(List<ManagedEntry> entries) {
+        for (int i = 0; i < entries.size(); i++) {
+            ManagedEntry other = entries.get(i);
+            if (manager.equals(other.manager)
+                    && operation.equals(other.operation)
+                    && subresource.equals(other.subresource)
+                    && (isApply() || apiVersion.equals(other.apiVersion))) {
+                return entries.remove(i);
+            }
+        }
+        return null;
+    }
+
+    /** This entry without the fields that a write has changed or removed. */
+    ManagedEntry after(Comparison changes) {
+        return with(fields.minus(changes.written()).minus(changes.removed()), time);
     }
 
     /**

@@ -1,165 +1,75 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
-import io.jarnetes.apiserver.schema.FieldSchema;
-import io.jarnetes.apiserver.schema.Schema;
-import io.jarnetes.apiserver.schema.TypeSchema;
+import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Merges a configuration into an object, and removes fields that a configuration no longer sets.
- */
+/** Merges a configuration into an object. */
 final class Merge {
 
-    private final Schema schema;
+    private Merge() {}
 
-    Merge(Schema schema) {
-        this.schema = schema;
+    /** Changes neither tree, and shares no container with them. */
+    static ObjectNode of(Shape shape, ObjectNode live, ObjectNode config) {
+        return (ObjectNode) into(shape, live.deepCopy(), config.deepCopy());
     }
 
-    ObjectNode merge(@Nullable TypeSchema type, ObjectNode live, ObjectNode config) {
-        return (ObjectNode) merge(Shape.root(type), live, config);
-    }
-
-    private JsonNode merge(Shape shape, @Nullable JsonNode live, JsonNode config) {
-        if (live == null || live.isNull()) {
-            return config.deepCopy();
-        }
+    /** Null leaves a map or list as it is; only the end of their ownership removes its parts. */
+    private static JsonNode into(Shape shape, @Nullable JsonNode live, JsonNode config) {
         Shape.Kind kind = shape.kind(config);
-        if (kind == Shape.Kind.MAP && live instanceof ObjectNode before) {
-            ObjectNode merged = before.deepCopy();
+        if (kind == Shape.Kind.MAP && live instanceof ObjectNode map && !map.isEmpty()) {
             for (Map.Entry<String, JsonNode> each : config.properties()) {
-                Shape child = shape.child(schema, each.getKey());
-                merged.set(each.getKey(), merge(child, before.get(each.getKey()), each.getValue()));
+                String name = each.getKey();
+                map.set(name, into(shape.child(name), map.get(name), each.getValue()));
             }
-            return merged;
+            return map;
         }
-        if (kind == Shape.Kind.LIST && live instanceof ArrayNode before) {
-            return mergeList(shape, before, config);
+        if (kind == Shape.Kind.LIST && live instanceof ArrayNode list && !list.isEmpty()) {
+            return list(shape, list, config);
         }
-        return config.deepCopy();
+        return config;
     }
 
     /**
-     * Merges two lists. Items of the configuration come in its order, and an item that only the
-     * object has stays behind its predecessor there. Both lists are walked in parallel: the next
-     * item is the object's if the configuration doesn't have it, and otherwise the configuration's.
+     * Items of the configuration come in its order, and those that only the object has stay in
+     * theirs. The two orders are joined at the items that both have: when the object's list reaches
+     * the next of them in the configuration's order, the configuration catches up.
      */
-    private JsonNode mergeList(Shape shape, ArrayNode live, JsonNode config) {
-        Map<String, JsonNode> ours = index(shape, config);
-        Map<String, JsonNode> theirs = index(shape, live);
-        Deque<String> left = new ArrayDeque<>(theirs.keySet());
-        Deque<String> right = new ArrayDeque<>(ours.keySet());
-        Deque<String> shared = new ArrayDeque<>(ours.keySet());
-        shared.removeIf(element -> !theirs.containsKey(element));
-        Map<String, JsonNode> merged = new LinkedHashMap<>();
-        while (!left.isEmpty() || !right.isEmpty()) {
-            String next = left.peek();
-            boolean wanted = next != null && ours.containsKey(next);
-            if (wanted && !right.isEmpty() && !next.equals(right.peek()) && !shared.isEmpty()) {
-                if (!next.equals(shared.peek())) {
-                    // The configuration's order decides when this item comes.
-                    left.poll();
-                    continue;
-                }
-            }
-            if (next != null && !wanted) {
-                merged.put(left.remove(), at(theirs, next).deepCopy());
-                continue;
-            }
-            if (next != null && (next.equals(right.peek()) || merged.containsKey(next))) {
-                left.poll();
-            }
-            if (!right.isEmpty()) {
-                String taken = right.remove();
-                JsonNode item = at(ours, taken);
-                merged.put(taken, merge(shape.element(schema), theirs.get(taken), item));
-                shared.removeFirstOccurrence(taken);
+    private static JsonNode list(Shape shape, ArrayNode live, JsonNode config) {
+        Map<String, List<JsonNode>> present = PathElements.index(shape, live);
+        Map<String, JsonNode> wanted = new LinkedHashMap<>();
+        for (JsonNode item : config) {
+            String element = PathElements.of(shape, item);
+            List<JsonNode> same = present.getOrDefault(element, List.of());
+            wanted.put(
+                    element,
+                    same.size() == 1 ? into(shape.item(), same.getFirst().deepCopy(), item) : item);
+        }
+        Deque<String> waiting = new ArrayDeque<>(wanted.keySet());
+        Deque<String> shared = new ArrayDeque<>(waiting);
+        shared.retainAll(present.keySet());
+        ArrayNode merged = Trees.array();
+        for (JsonNode item : live) {
+            String element = PathElements.of(shape, item);
+            if (!wanted.containsKey(element)) {
+                merged.add(item);
+            } else if (element.equals(shared.peek())) {
+                shared.remove();
+                String next;
+                do {
+                    next = waiting.remove();
+                    merged.add(wanted.get(next));
+                } while (!next.equals(element));
             }
         }
-        ArrayNode list = JsonNodeFactory.instance.arrayNode();
-        merged.values().forEach(list::add);
-        return list;
-    }
-
-    private static JsonNode at(Map<String, JsonNode> items, String element) {
-        return Objects.requireNonNull(items.get(element));
-    }
-
-    private Map<String, JsonNode> index(Shape shape, JsonNode list) {
-        FieldSchema field = Objects.requireNonNull(shape.field());
-        Map<String, JsonNode> index = new LinkedHashMap<>();
-        for (JsonNode item : list) {
-            index.putIfAbsent(PathElements.of(schema, field, item), item);
-        }
-        return index;
-    }
-
-    /**
-     * Removes the fields of {@code last} from {@code object}, unless a manager still has them.
-     *
-     * @param keep the current fields of all managers
-     */
-    void prune(@Nullable TypeSchema type, ObjectNode object, FieldSet last, FieldSet keep) {
-        pruneNode(Shape.root(type), object, last, keep);
-    }
-
-    private void pruneNode(Shape shape, JsonNode node, FieldSet last, FieldSet keep) {
-        switch (shape.kind(node)) {
-            case LEAF -> {}
-            case MAP -> {
-                ObjectNode map = (ObjectNode) node;
-                last.children()
-                        .forEach((element, below) -> {
-                            String name = element.substring(2);
-                            JsonNode value = map.get(name);
-                            FieldSet kept = kept(keep, element);
-                            // A field that is a struct stays as long as any field in it is kept.
-                            boolean named = shape.struct() != null && !kept.isEmpty();
-                            if (value == null) {
-                                return;
-                            }
-                            if (below.member() && !kept.member() && !named) {
-                                map.remove(name);
-                                return;
-                            }
-                            pruneNode(shape.child(schema, name), value, below, kept);
-                            if (value.isContainer() && value.isEmpty() && !kept.member()) {
-                                map.remove(name);
-                            }
-                        });
-            }
-            case LIST -> pruneList(shape, (ArrayNode) node, last, keep);
-        }
-    }
-
-    private void pruneList(Shape shape, ArrayNode list, FieldSet last, FieldSet keep) {
-        FieldSchema field = Objects.requireNonNull(shape.field());
-        for (int i = list.size() - 1; i >= 0; i--) {
-            String element = PathElements.of(schema, field, list.get(i));
-            FieldSet below = last.child(element);
-            FieldSet kept = kept(keep, element);
-            if (below == null) {
-                continue;
-            }
-            if (below.member() && !kept.member()) {
-                list.remove(i);
-            } else {
-                pruneNode(shape.element(schema), list.get(i), below, kept);
-            }
-        }
-    }
-
-    private static FieldSet kept(FieldSet keep, String element) {
-        FieldSet child = keep.child(element);
-        return child == null ? new FieldSet() : child;
+        waiting.forEach(element -> merged.add(wanted.get(element)));
+        return merged;
     }
 }

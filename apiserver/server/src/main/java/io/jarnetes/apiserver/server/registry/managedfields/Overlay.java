@@ -1,9 +1,7 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
-import io.jarnetes.apiserver.schema.FieldSchema;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
-import io.jarnetes.apiserver.schema.Schema;
-import io.jarnetes.apiserver.schema.TypeSchema;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,12 +15,11 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class Overlay {
 
-    private final Schema schema;
-    private final Merge merge;
+    private final ManagedKinds kinds;
 
-    public Overlay(Schema schema) {
-        this.schema = schema;
-        this.merge = new Merge(schema);
+    @Inject
+    public Overlay(ManagedKinds kinds) {
+        this.kinds = kinds;
     }
 
     /**
@@ -34,42 +31,41 @@ public final class Overlay {
      *     part of something that can only be replaced as a whole
      */
     public ObjectNode over(ObjectNode object, ObjectNode config) {
-        TypeSchema type = schema.type(GroupVersionKind.of(object)).orElse(null);
-        String errors = TypedConfig.errors(schema, type, config);
+        Shape shape = new Target(kinds, GroupVersionKind.of(object), "").shape();
+        String errors = TypedConfig.errors(shape, config);
         if (!errors.isEmpty()) {
             throw new IllegalArgumentException(
                     "failed to convert patch object to typed object: " + errors);
         }
         List<String> atomics = new ArrayList<>();
-        atomics(Shape.root(type), config, "", atomics);
+        atomics(shape, config, "", atomics);
         if (!atomics.isEmpty()) {
             throw new IllegalArgumentException(
                     "invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: "
                             + String.join(", ", atomics));
         }
-        return merge.merge(type, object, config);
+        return Merge.of(shape, object, config);
     }
 
     /**
      * Finds the values that can only be replaced as a whole. A policy that sets a part of one
      * doesn't mean to drop the rest.
      */
-    private void atomics(Shape shape, JsonNode node, String path, List<String> found) {
+    private static void atomics(Shape shape, JsonNode node, String path, List<String> found) {
         if (node.isContainer() && shape.kind(node) == Shape.Kind.LEAF) {
             found.add(path);
         }
-        TypeSchema struct = shape.struct();
-        if (node instanceof ObjectNode map && struct != null) {
+
+        if (node instanceof ObjectNode map) {
             for (Map.Entry<String, JsonNode> each : map.properties()) {
-                FieldSchema field = struct.field(each.getKey());
-                if (field != null) {
-                    Shape child = shape.child(schema, each.getKey());
+                Shape child = shape.declared(each.getKey());
+                if (child != null) {
                     atomics(child, each.getValue(), path + "." + each.getKey(), found);
                 }
             }
         } else if (node instanceof ArrayNode list) {
             for (int i = 0; i < list.size(); i++) {
-                atomics(shape.element(schema), list.get(i), path + "[" + i + "]", found);
+                atomics(shape.item(), list.get(i), path + "[" + i + "]", found);
             }
         }
     }

@@ -1,16 +1,19 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
-import io.jarnetes.apiserver.schema.FieldSchema;
-import io.jarnetes.apiserver.schema.FieldSchema.ListType;
-import io.jarnetes.apiserver.schema.FieldSchema.Presence;
-import io.jarnetes.apiserver.schema.Schema;
-import io.jarnetes.apiserver.schema.TypeSchema;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.jarnetes.base.yaml.Nesting;
-import java.util.TreeMap;
+import io.jarnetes.kubemodel.GoJson;
+import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The names of list items in FieldsV1, such as {@code v:…} and {@code k:…}. */
@@ -21,44 +24,60 @@ final class PathElements {
     private PathElements() {}
 
     /** {@code v:VALUE} in a set, {@code k:{KEYS}} in an associative list. */
-    static String of(Schema schema, FieldSchema field, JsonNode item) {
-        if (field.listType() == ListType.SET) {
-            return "v:" + MAPPER.writeValueAsString(item);
-        }
-        TypeSchema type = schema.type(field.ref()).orElse(null);
-        TreeMap<String, JsonNode> keys = new TreeMap<>();
-        for (String key : field.mapKeys()) {
-            JsonNode value = item.get(key);
-            if (value == null) {
-                value = defaultOf(type, key);
-            }
-            if (value != null) {
-                keys.put(key, value);
-            }
-        }
-        ObjectNode object = JsonNodeFactory.instance.objectNode();
-        keys.forEach(object::set);
-        return "k:" + MAPPER.writeValueAsString(object);
+    static String of(Shape list, JsonNode item) {
+        boolean set = list.keys().isEmpty();
+        JsonNode identity = GoJson.sorted(set ? item : keys(list, item));
+        return (set ? "v:" : "k:") + new String(GoJson.compact(identity), UTF_8);
     }
 
-    /** The default of a key that is left out: a port's protocol is TCP. */
-    private static @Nullable JsonNode defaultOf(@Nullable TypeSchema type, String key) {
-        FieldSchema field = type == null ? null : type.field(key);
-        if (field == null) {
-            return null;
+    private static ObjectNode keys(Shape list, JsonNode item) {
+        ObjectNode keys = Trees.object();
+        for (String key : list.keys()) {
+            JsonNode value = item.has(key) ? item.get(key) : list.item().child(key).defaultValue();
+            if (value != null) {
+                keys.set(key, value);
+            }
         }
-        if (field.defaultValue() != null) {
-            return MAPPER.readTree(field.defaultValue());
+        return keys;
+    }
+
+    /** The items by their names, in order. Stored lists may have several with one name. */
+    static Map<String, List<JsonNode>> index(Shape shape, @Nullable JsonNode list) {
+        Map<String, List<JsonNode>> index = new LinkedHashMap<>();
+        if (list != null && list.isArray()) {
+            for (JsonNode item : list) {
+                index.computeIfAbsent(of(shape, item), _ -> new ArrayList<>()).add(item);
+            }
         }
-        if (field.presence() == Presence.POINTER || field.presence() == Presence.NULLABLE) {
-            return null;
+        return index;
+    }
+
+    /** Why an item can't have a name; empty if it can. */
+    static String refusal(Shape list, JsonNode item) {
+        if (list.keys().isEmpty()) {
+            return switch (item.getNodeType()) {
+                case OBJECT -> "associative list without keys has an element that's a map type";
+                case NULL -> "associative list without keys has an element that's an explicit null";
+                case ARRAY -> "not supported: associative list with lists as elements";
+                default -> "";
+            };
         }
-        // Other keys have the zero value of their type.
-        return switch (field.type()) {
-            case STRING -> JsonNodeFactory.instance.stringNode("");
-            case INT32, INT64 -> JsonNodeFactory.instance.numberNode(0);
-            default -> null;
-        };
+        if (!item.isObject()) {
+            return "associative list with keys may not have "
+                    + (item.isNull() ? "a null element" : "non-map elements");
+        }
+        return keys(list, item).isEmpty()
+                ? "associative list with keys has an element that omits all key fields "
+                        + GoQuote.list(list.keys())
+                        + " (and doesn't have default values for any key fields)"
+                : "";
+    }
+
+    /** A stored or sent name with the escapes that {@link #of} writes. */
+    static String escaped(String element) {
+        return element.startsWith("f:")
+                ? element
+                : element.replace("&", "\\u0026").replace("<", "\\u003c").replace(">", "\\u003e");
     }
 
     /** {@code .name}, {@code [key="value"]}, {@code [="value"]}. */
@@ -67,17 +86,12 @@ final class PathElements {
         if (element.startsWith("f:")) {
             return "." + rest;
         }
+        JsonNode identity = MAPPER.readTree(rest);
         if (element.startsWith("v:")) {
-            return "[=" + rest + "]";
+            return "[=" + GoValues.plain(identity) + "]";
         }
-        StringBuilder keys = new StringBuilder();
-        JsonNode object = MAPPER.readTree(rest);
-        object.properties()
-                .forEach(each ->
-                        keys.append(keys.isEmpty() ? "" : ",")
-                                .append(each.getKey())
-                                .append('=')
-                                .append(each.getValue()));
-        return "[" + keys + "]";
+        return identity.propertyStream()
+                .map(each -> each.getKey() + "=" + GoValues.plain(each.getValue()))
+                .collect(Collectors.joining(",", "[", "]"));
     }
 }

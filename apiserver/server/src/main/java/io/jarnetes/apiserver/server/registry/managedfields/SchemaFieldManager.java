@@ -2,16 +2,16 @@ package io.jarnetes.apiserver.server.registry.managedfields;
 
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.Schema;
-import io.jarnetes.apiserver.schema.TypeSchema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
+import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.FieldManager;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import jakarta.inject.Inject;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -20,17 +20,21 @@ import tools.jackson.databind.node.ObjectNode;
 /** Maintains managedFields by the schema's list and map types. */
 public final class SchemaFieldManager implements FieldManager {
 
-    private static final String UPDATE = "Update";
     private static final GroupVersionKind DAEMON_SET =
             new GroupVersionKind("apps", "v1", "DaemonSet");
 
-    private final Schema schema;
+    private final ManagedKinds kinds;
     private final TreeCodec codec;
     private final Map<GroupVersionKind, ObjectNode> blanks = new ConcurrentHashMap<>();
 
+    /** For the built-in kinds. */
     @Inject
     public SchemaFieldManager(Schema schema, TreeCodec codec) {
-        this.schema = schema;
+        this(new BuiltInKinds(schema, codec), codec);
+    }
+
+    public SchemaFieldManager(ManagedKinds kinds, TreeCodec codec) {
+        this.kinds = kinds;
         this.codec = codec;
     }
 
@@ -41,40 +45,55 @@ public final class SchemaFieldManager implements FieldManager {
             String manager,
             String subresource,
             String at) {
-        String now = ManagedEntry.stamp(subresource, at);
-        GroupVersionKind kind = GroupVersionKind.of(object);
-        List<ManagedEntry> present = entries(object, old);
-        if (old != null && present.isEmpty()) {
-            // If nobody has tracked the object's fields so far, only an apply begins to.
-            ManagedEntry.write(object, present);
+        Target target = new Target(kinds, GroupVersionKind.of(object), subresource);
+        List<ManagedEntry> entries = entries(object, old, subresource);
+        ObjectNode before = ManagedEntry.without(old == null ? blank(target.kind()) : old);
+        ObjectNode after = ManagedEntry.without(object);
+        // If nobody has tracked the object's fields so far, only an apply begins to.
+        boolean tracked = old == null || !entries.isEmpty();
+        if (!tracked || !fits(target, after) || !fits(target, before)) {
+            ManagedEntry.write(object, List.of());
             return;
         }
-        TypeSchema type = schema.type(kind).orElse(null);
-        ObjectNode before = without(old == null ? blank(kind) : old);
-        ObjectNode after = without(object);
-        if (old == null && kind.equals(DAEMON_SET)) {
+        if (old == null && target.kind().equals(DAEMON_SET)) {
             after = countingTemplates(after);
         }
-        Comparison comparison = Comparison.of(schema, type, before, after);
-        FieldSet taken = comparison.added().addAll(comparison.modified()).dropSystemFields();
-        FieldSet removed = comparison.removed();
-        restrict(taken, subresource, type);
-        List<ManagedEntry> entries = new ArrayList<>();
-        boolean found = false;
-        for (ManagedEntry each : present) {
-            boolean own = each.isSame(manager, UPDATE, kind.apiVersion(), subresource);
-            FieldSet left = each.fields().minus(removed);
-            left = own ? left.union(taken) : left.minus(taken);
-            found |= own;
-            if (!left.isEmpty()) {
-                entries.add(each.with(left, own && !taken.isEmpty() ? now : each.time()));
-            }
+        try {
+            ManagedEntry.write(
+                    object, updated(target, entries, target.changes(before, after), manager, at));
+        } catch (ApiException e) {
+            // A conversion webhook has failed. As upstream, give up the tracking, not the write.
+            ManagedEntry.write(object, List.of());
         }
-        if (!found && !taken.isEmpty()) {
-            entries.add(
-                    new ManagedEntry(manager, UPDATE, kind.apiVersion(), now, subresource, taken));
+    }
+
+    private static boolean fits(Target target, ObjectNode object) {
+        return TypedConfig.errorsInObject(target.shape(), object).isEmpty();
+    }
+
+    private static List<ManagedEntry> updated(
+            Target target,
+            List<ManagedEntry> present,
+            Function<String, Comparison> changes,
+            String manager,
+            String at) {
+        List<ManagedEntry> entries = target.current(present);
+        entries.replaceAll(each -> each.after(changes.apply(each.apiVersion())));
+        FieldSet taken = changes.apply(target.version()).written();
+        if (!taken.isEmpty()) {
+            String now = ManagedEntry.stamp(target.subresource(), at);
+            ManagedEntry mine =
+                    new ManagedEntry(
+                            manager,
+                            ManagedEntry.UPDATE,
+                            target.version(),
+                            now,
+                            target.subresource(),
+                            taken);
+            ManagedEntry previous = mine.takePrevious(entries);
+            entries.add(previous == null ? mine : mine.with(previous.fields().addAll(taken), now));
         }
-        ManagedEntry.write(object, entries);
+        return OldUpdates.joined(entries);
     }
 
     /**
@@ -89,14 +108,22 @@ public final class SchemaFieldManager implements FieldManager {
         return copy;
     }
 
-    /** The entries that the writer sent, or else the stored ones; an empty list resets them. */
-    private static List<ManagedEntry> entries(ObjectNode object, @Nullable ObjectNode old) {
+    /**
+     * The entries that the writer sent; a single empty one resets them. The stored ones count
+     * instead for a subresource, and if the writer's can't be read.
+     */
+    private static List<ManagedEntry> entries(
+            ObjectNode object, @Nullable ObjectNode old, String subresource) {
         JsonNode sent = object.path("metadata").path("managedFields");
-        boolean reset = sent.isArray() && (sent.isEmpty() || sent.get(0).isEmpty());
-        if (reset) {
-            return List.of();
+        if (subresource.isEmpty() && sent.isArray()) {
+            if (sent.size() == 1 && sent.get(0).isEmpty()) {
+                return List.of();
+            }
+            if (sent.valueStream().allMatch(ManagedEntry::isWellFormed)) {
+                return ManagedEntry.read(object);
+            }
         }
-        return sent.isArray() || old == null ? ManagedEntry.read(object) : ManagedEntry.read(old);
+        return old == null ? List.of() : ManagedEntry.read(old);
     }
 
     /** A new object as Go creates it: fields that are structs by value exist already. */
@@ -109,27 +136,5 @@ public final class SchemaFieldManager implements FieldManager {
                     empty.put("apiVersion", k.apiVersion());
                     return codec.canonical(empty);
                 });
-    }
-
-    private static ObjectNode without(ObjectNode object) {
-        if (!object.path("metadata").has("managedFields")) {
-            return object;
-        }
-        ObjectNode metadata = object.objectNode().setAll(Meta.of(object));
-        metadata.remove("managedFields");
-        return object.objectNode().setAll(object).set("metadata", metadata);
-    }
-
-    /**
-     * Limits the fields to those of the subresource: a write to the object owns nothing in status,
-     * except for Nodes, and a write to status owns nothing in spec.
-     */
-    private static void restrict(FieldSet taken, String subresource, @Nullable TypeSchema type) {
-        boolean node = type != null && type.name().equals("io.k8s.api.core.v1.Node");
-        if (subresource.isEmpty() && type != null && type.field("status") != null && !node) {
-            taken.removeTree("f:status");
-        } else if (subresource.equals("status")) {
-            taken.removeTree("f:spec");
-        }
     }
 }

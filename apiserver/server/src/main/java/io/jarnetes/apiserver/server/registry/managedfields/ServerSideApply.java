@@ -1,14 +1,15 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
 import io.jarnetes.apiserver.schema.GroupVersionKind;
-import io.jarnetes.apiserver.schema.Schema;
-import io.jarnetes.apiserver.schema.TypeSchema;
-import io.jarnetes.apiserver.server.registry.Served;
+import io.jarnetes.apiserver.schema.codec.DecodeException;
+import io.jarnetes.apiserver.schema.codec.TreeCodec;
+import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.patch.JsonEquality;
 import io.jarnetes.apiserver.server.tree.Meta;
 import jakarta.inject.Inject;
-import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -18,16 +19,18 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ServerSideApply {
 
-    private static final String APPLY = "Apply";
     private static final String BEFORE_FIRST_APPLY = "before-first-apply";
 
-    private final Schema schema;
-    private final Merge merge;
+    private final ManagedKinds kinds;
+    private final TreeCodec codec;
 
+    /**
+     * @param codec knows only the built-in kinds
+     */
     @Inject
-    public ServerSideApply(@Served Schema schema) {
-        this.schema = schema;
-        this.merge = new Merge(schema);
+    public ServerSideApply(ManagedKinds kinds, TreeCodec codec) {
+        this.kinds = kinds;
+        this.codec = codec;
     }
 
     /**
@@ -40,7 +43,7 @@ public final class ServerSideApply {
      * @param subresource empty for the object itself
      * @param force whether fields of other managers are taken over
      * @param now RFC 3339
-     * @throws io.jarnetes.apiserver.server.errors.ApiException 409 with the conflicts
+     * @throws ApiException 409 with the conflicts; 500 if an object doesn't fit its type
      */
     public ObjectNode apply(
             ObjectNode live,
@@ -50,112 +53,86 @@ public final class ServerSideApply {
             String subresource,
             boolean force,
             String now) {
-        GroupVersionKind kind = GroupVersionKind.of(config);
-        TypeSchema type = schema.type(kind).orElse(null);
-        TypedConfig.check(schema, type, config, kind.toString());
-        ObjectNode before = live.deepCopy();
-        withoutManagedFields(before);
-        List<ManagedEntry> entries = ManagedEntry.read(live);
-        if (entries.isEmpty() && !Meta.uid(live).isEmpty()) {
-            entries = unnoted(type, blank, before, kind, now);
+        Target target = new Target(kinds, GroupVersionKind.of(config), subresource);
+        Shape shape = target.shape();
+        ObjectNode before = ManagedEntry.without(live);
+        List<ManagedEntry> entries = entries(target, live, blank, now);
+        refuse(
+                "failed to create typed patch object (%s)",
+                config, TypedConfig.errors(shape, config));
+        refuse(
+                "failed to create typed live object (%s)",
+                live, TypedConfig.errorsInObject(shape, before));
+        FieldSet set = target.restrict(AppliedSet.of(shape, config));
+        ManagedEntry mine =
+                new ManagedEntry(
+                        manager, ManagedEntry.APPLY, target.version(), "", subresource, set);
+        ManagedEntry last = mine.takePrevious(entries);
+        ObjectNode after = Merge.of(shape, before, config);
+        if (last != null) {
+            after =
+                    Abandoned.remove(
+                            target,
+                            after,
+                            last,
+                            Stream.concat(entries.stream(), Stream.of(mine)).toList());
         }
-        FieldSet set = applied(type, config, subresource);
-        ObjectNode after = merge.merge(type, before, config);
-        ManagedEntry mine = mine(entries, manager, subresource);
-        if (mine != null) {
-            FieldSet keep = set;
-            for (ManagedEntry each : entries) {
-                keep = each == mine ? keep : keep.union(each.fields());
-            }
-            merge.prune(type, after, mine.fields(), keep);
+        Function<String, Comparison> changes = target.changes(before, after);
+        if (!force) {
+            ApplyConflicts.check(entries, changes, LastApplied.allowed(shape, live, manager));
         }
-        Comparison changes = Comparison.of(schema, type, before, after);
-        FieldSet taken = changes.added().union(changes.modified());
-        FieldSet free = force ? taken : LastApplied.allowed(schema, type, live, manager);
-        List<ManagedEntry> others = others(entries, mine, taken, changes.removed(), free);
+        entries.replaceAll(each -> each.after(changes.apply(each.apiVersion())));
         // An apply that changes nothing keeps the time of its previous entry, if there was one.
-        boolean same = taken.isEmpty() && changes.removed().isEmpty();
-        String time =
-                !same ? ManagedEntry.stamp(subresource, now) : mine == null ? "" : mine.time();
-        if (!set.isEmpty()) {
-            others.add(new ManagedEntry(manager, APPLY, kind.apiVersion(), time, subresource, set));
-        }
-        ManagedEntry.write(after, others);
+        String kept = last == null ? "" : last.time();
+        entries.add(
+                mine.with(
+                        set,
+                        JsonEquality.equal(before, after)
+                                ? kept
+                                : ManagedEntry.stamp(subresource, now)));
+        ManagedEntry.write(after, entries);
         LastApplied.renew(after, config, manager);
         return after;
     }
 
-    /** The entry for the fields that existed before the first apply, which nobody has tracked. */
-    private List<ManagedEntry> unnoted(
-            @Nullable TypeSchema type,
-            ObjectNode blank,
-            ObjectNode before,
-            GroupVersionKind kind,
-            String now) {
-        Comparison there = Comparison.of(schema, type, blank, before);
-        FieldSet set = there.added().union(there.modified()).withoutSystemFields();
-        return set.isEmpty()
-                ? List.of()
-                : List.of(
-                        new ManagedEntry(
-                                BEFORE_FIRST_APPLY, "Update", kind.apiVersion(), now, "", set));
-    }
-
-    private FieldSet applied(@Nullable TypeSchema type, ObjectNode config, String subresource) {
-        FieldSet set = AppliedSet.of(schema, type, config).withoutSystemFields();
-        if (subresource.isEmpty() && type != null && type.field("status") != null) {
-            set.removeTree("f:status");
-        } else if (subresource.equals("status")) {
-            set.removeTree("f:spec");
-        }
-        return set;
-    }
-
-    private static @Nullable ManagedEntry mine(
-            List<ManagedEntry> entries, String manager, String subresource) {
-        for (ManagedEntry each : entries) {
-            if (each.manager().equals(manager)
-                    && each.operation().equals(APPLY)
-                    && each.subresource().equals(subresource)) {
-                return each;
-            }
-        }
-        return null;
-    }
-
     /**
-     * @param free fields that can be taken from other managers without a conflict
+     * Decodes the result of {@link #apply}. Unlike the body of other writes, a custom resource
+     * keeps its nulls and unknown fields until it is read back, so validation sees them.
      */
-    private static List<ManagedEntry> others(
-            List<ManagedEntry> entries,
-            @Nullable ManagedEntry mine,
-            FieldSet taken,
-            FieldSet removed,
-            FieldSet free) {
-        List<ManagedEntry> others = new ArrayList<>();
-        ApplyConflicts conflicts = new ApplyConflicts();
-        for (ManagedEntry each : entries) {
-            if (each == mine) {
-                continue;
-            }
-            FieldSet contested = each.fields().and(taken).minus(free);
-            if (!contested.isEmpty()) {
-                conflicts.add(each, contested);
-            }
-            FieldSet left = each.fields().minus(taken).minus(removed);
-            if (!left.isEmpty()) {
-                others.add(each.with(left, each.time()));
-            }
-        }
-        if (!conflicts.isEmpty()) {
-            throw conflicts.toException();
-        }
-        return others;
+    public ObjectNode decode(ObjectNode applied) throws DecodeException {
+        return codec.decode(applied, GroupVersionKind.of(applied)).object();
     }
 
-    private static void withoutManagedFields(ObjectNode object) {
-        if (object.get("metadata") instanceof ObjectNode metadata) {
-            metadata.remove("managedFields");
+    /** The object's entries, or one for all its fields if nobody has tracked them so far. */
+    private static List<ManagedEntry> entries(
+            Target target, ObjectNode live, ObjectNode blank, String now) {
+        List<ManagedEntry> entries = ManagedEntry.read(live);
+        if (entries.isEmpty() && !Meta.uid(live).isEmpty()) {
+            refuse(
+                    "failed to create manager for existing fields: failed to convert new object (%s) to smd typed",
+                    live, TypedConfig.errorsInObject(target.shape(), live));
+            FieldSet all = target.changes(blank, live).apply(target.version()).written();
+            entries.add(
+                    new ManagedEntry(
+                            BEFORE_FIRST_APPLY,
+                            ManagedEntry.UPDATE,
+                            target.version(),
+                            now,
+                            target.subresource(),
+                            all));
+        }
+        return target.current(entries);
+    }
+
+    private static void refuse(String sentence, ObjectNode object, String errors) {
+        if (!errors.isEmpty()) {
+            String name =
+                    Meta.namespace(object)
+                            + "/"
+                            + Meta.name(object)
+                            + "; "
+                            + GroupVersionKind.of(object);
+            throw ApiException.unclassified(sentence.replace("%s", name) + ": " + errors);
         }
     }
 }

@@ -1,80 +1,73 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
-import io.jarnetes.apiserver.schema.FieldSchema;
-import io.jarnetes.apiserver.schema.FieldSchema.ListType;
-import io.jarnetes.apiserver.schema.ScalarType;
-import io.jarnetes.apiserver.schema.Schema;
-import io.jarnetes.apiserver.schema.TypeSchema;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
-/**
- * How server-side apply sees a node: as one field, as a map, or as an associative list.
- *
- * @param field the field that declares the node; null for the root and for nodes without a schema
- * @param item whether the node is an item or a value of the field, not the field itself
- * @param struct the type of a map's fields, null for maps with free keys
- */
-record Shape(@Nullable FieldSchema field, boolean item, @Nullable TypeSchema struct) {
+/** How server-side apply sees a node: which values it takes, and which parts have own managers. */
+public interface Shape {
 
-    /** The three ways to treat a node. */
+    /** The scalars that a node takes. */
+    enum Scalar {
+        NONE,
+        STRING,
+        NUMBER,
+        BOOLEAN,
+        ANY
+    }
+
+    /** Whether a node takes maps, or lists, and whether they are replaced as a whole. */
+    enum Form {
+        NONE,
+        ATOMIC,
+        SEPARABLE;
+
+        public static Form of(boolean atomic) {
+            return atomic ? ATOMIC : SEPARABLE;
+        }
+    }
+
+    /** The three ways to treat a value. */
     enum Kind {
         LEAF,
         MAP,
         LIST
     }
 
-    static Shape root(@Nullable TypeSchema type) {
-        return new Shape(null, false, type);
+    Scalar scalar();
+
+    Form map();
+
+    Form list();
+
+    /** The shape of a field that the schema names; null for other fields. */
+    @Nullable Shape declared(String name);
+
+    /** The shape of all fields that the schema doesn't name; null if it allows none. */
+    @Nullable Shape others();
+
+    Shape item();
+
+    /** The fields that identify the items of a separable list; empty for a set. */
+    List<String> keys();
+
+    /** What identifies an item that leaves this key out; null for nothing. */
+    @Nullable JsonNode defaultValue();
+
+    /** The shape of any field. */
+    default Shape child(String name) {
+        Shape shape = declared(name);
+        shape = shape == null ? others() : shape;
+        return shape == null ? Untyped.SEPARABLE : shape;
     }
 
-    /** The shape of a map's value. */
-    Shape child(Schema schema, String name) {
-        if (struct != null) {
-            return of(schema, struct.field(name), false);
+    /** Null counts as an empty map or list where the node takes one. */
+    default Kind kind(JsonNode value) {
+        if ((value.isObject() || value.isNull()) && map() == Form.SEPARABLE) {
+            return Kind.MAP;
         }
-        return of(schema, field, true);
-    }
-
-    /** The shape of a list's item. */
-    Shape element(Schema schema) {
-        return of(schema, field, true);
-    }
-
-    private static Shape of(Schema schema, @Nullable FieldSchema field, boolean item) {
-        if (field != null && field.isUntyped(item)) {
-            return root(null);
-        }
-        TypeSchema struct = null;
-        if (field != null
-                && field.type() == ScalarType.OBJECT
-                && (item || field.shape() == FieldSchema.Shape.SINGLE)) {
-            struct = schema.type(field.ref()).orElse(null);
-        }
-        return new Shape(field, item, struct);
-    }
-
-    Kind kind(JsonNode node) {
-        if (node instanceof ObjectNode) {
-            return atomicMap() ? Kind.LEAF : Kind.MAP;
-        }
-        boolean list =
-                node instanceof ArrayNode
-                        && field != null
-                        && !item
-                        && (field.listType() == ListType.SET || field.listType() == ListType.MAP);
-        return list ? Kind.LIST : Kind.LEAF;
-    }
-
-    private boolean atomicMap() {
-        if (struct != null) {
-            return struct.atomic() || (field != null && field.atomic() && !item);
-        }
-        if (field == null) {
-            return false;
-        }
-        return item || field.shape() != FieldSchema.Shape.MAP || field.atomic();
+        return (value.isArray() || value.isNull()) && list() == Form.SEPARABLE
+                ? Kind.LIST
+                : Kind.LEAF;
     }
 }

@@ -1,171 +1,122 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
-import io.jarnetes.apiserver.schema.FieldSchema;
-import io.jarnetes.apiserver.schema.ScalarType;
-import io.jarnetes.apiserver.schema.Schema;
-import io.jarnetes.apiserver.schema.TypeSchema;
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.ApiStatus;
 import io.jarnetes.apiserver.server.tree.GoText;
-import io.jarnetes.apiserver.server.tree.Meta;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Checks whether a configuration fits its type. This is structured-merge-diff's validation; the API
- * server reports its errors with status 500.
- */
+/** Checks whether an object fits its shape, in the words of structured-merge-diff. */
 final class TypedConfig {
 
-    private final Schema schema;
+    private final boolean unique;
     private final List<String> errors = new ArrayList<>();
 
-    private TypedConfig(Schema schema) {
-        this.schema = schema;
+    /** The steps to the current node; their texts are made only for an error. */
+    private final List<Supplier<String>> path = new ArrayList<>();
+
+    private TypedConfig(boolean unique) {
+        this.unique = unique;
+    }
+
+    /** The errors in a configuration; empty if it fits. */
+    static String errors(Shape shape, ObjectNode config) {
+        return new TypedConfig(true).text(shape, config);
     }
 
     /**
-     * @param type null for types without a schema, which accept everything
-     * @param kind as upstream's GroupVersionKind prints itself
-     * @throws ApiException 500 listing the errors
+     * The errors in a whole object, whose lists may have duplicates. Built-in kinds always fit,
+     * because they were decoded by their type.
      */
-    static void check(Schema schema, @Nullable TypeSchema type, ObjectNode config, String kind) {
-        String text = errors(schema, type, config);
-        if (text.isEmpty()) {
+    static String errorsInObject(Shape shape, ObjectNode object) {
+        return shape instanceof BuiltInShape ? "" : new TypedConfig(false).text(shape, object);
+    }
+
+    private String text(Shape shape, ObjectNode object) {
+        visit(shape, object);
+        return (errors.size() > 1 ? "errors:\n  " : "") + String.join("\n  ", errors);
+    }
+
+    private void visit(Shape shape, JsonNode node) {
+        if (node.isNull() || shape instanceof Untyped) {
             return;
         }
-        throw new ApiException(
-                new ApiStatus(
-                        500,
-                        "",
-                        "failed to create typed patch object ("
-                                + Meta.namespace(config)
-                                + "/"
-                                + Meta.name(config)
-                                + "; "
-                                + kind
-                                + "): "
-                                + text,
-                        null));
-    }
-
-    /** The errors in a configuration; empty if it fits its type. */
-    static String errors(Schema schema, @Nullable TypeSchema type, ObjectNode config) {
-        TypedConfig walk = new TypedConfig(schema);
-        walk.visit(Shape.root(type), "", config);
-        return walk.errors.size() > 1
-                ? "errors:\n  " + String.join("\n  ", walk.errors)
-                : String.join("", walk.errors);
-    }
-
-    private void visit(Shape shape, String path, JsonNode node) {
-        if (node.isNull()) {
-            return;
-        }
-        FieldSchema field = shape.field();
-        if (field == null || shape.item()) {
-            single(shape, path, node);
-        } else if (field.shape() == FieldSchema.Shape.LIST) {
-            list(shape, field, path, node);
-        } else if (field.shape() == FieldSchema.Shape.SINGLE) {
-            single(shape, path, node);
-        } else if (node instanceof ObjectNode map) {
-            for (Map.Entry<String, JsonNode> each : map.properties()) {
-                Shape child = shape.child(schema, each.getKey());
-                visit(child, path + "." + each.getKey(), each.getValue());
-            }
-        } else {
-            error(path, "expected map, got &{" + GoText.of(node) + "}");
+        if (node.isObject() && shape.map() != Shape.Form.NONE) {
+            map(shape, node);
+        } else if (node.isArray() && shape.list() != Shape.Form.NONE) {
+            list(shape, node);
+        } else if (!fits(shape.scalar(), node)) {
+            error("expected " + mismatch(shape, node));
         }
     }
 
-    private void list(Shape shape, FieldSchema field, String path, JsonNode node) {
-        if (!(node instanceof ArrayNode list)) {
-            error(path, "expected list, got &{" + GoText.of(node) + "}");
-            return;
-        }
-        boolean associative = shape.kind(node) == Shape.Kind.LIST;
-        Set<String> seen = new HashSet<>();
-        int index = 0;
-        for (JsonNode item : list) {
-            String place = "[" + index++ + "]";
-            if (associative) {
-                String element = PathElements.of(schema, field, item);
-                place = PathElements.text(element);
-                if (!seen.add(element)) {
-                    error(path, "duplicate entries for key " + place);
-                }
-            }
-            visit(shape.element(schema), path + place, item);
-        }
+    private static boolean fits(Shape.Scalar scalar, JsonNode node) {
+        return switch (scalar) {
+            case NONE -> false;
+            case STRING -> node.isString();
+            case NUMBER -> node.isNumber();
+            case BOOLEAN -> node.isBoolean();
+            case ANY -> !node.isContainer();
+        };
     }
 
-    private void single(Shape shape, String path, JsonNode node) {
-        TypeSchema struct = shape.struct();
-        if (struct != null) {
-            struct(shape, struct, path, node);
-        } else if (shape.field() != null) {
-            scalar(Objects.requireNonNull(shape.field()), path, node);
-        }
+    private static String mismatch(Shape shape, JsonNode node) {
+        String got = ", got &{" + GoText.of(node) + "}";
+        return switch (shape.scalar()) {
+            case NONE -> (shape.map() == Shape.Form.NONE ? "list" : "map") + got;
+            case STRING -> "string, got " + GoValues.boxed(node);
+            case NUMBER -> "numeric (int or float), got " + GoText.typeName(node);
+            case BOOLEAN -> "boolean" + got;
+            case ANY -> "any scalar" + got;
+        };
     }
 
-    private void struct(Shape shape, TypeSchema struct, String path, JsonNode node) {
-        if (!(node instanceof ObjectNode map)) {
-            error(path, "expected map, got &{" + GoText.of(node) + "}");
-            return;
-        }
+    private void map(Shape shape, JsonNode map) {
         for (Map.Entry<String, JsonNode> each : map.properties()) {
-            String place = path + "." + each.getKey();
-            if (struct.field(each.getKey()) == null) {
-                if (!path.isEmpty() || !isTypeMeta(each.getKey())) {
-                    error(place, "field not declared in schema");
-                }
-                continue;
+            Shape declared = shape.declared(each.getKey());
+            Shape field = declared == null ? shape.others() : declared;
+            path.add(() -> "." + each.getKey());
+            if (field == null) {
+                error("field not declared in schema");
+            } else {
+                visit(field, each.getValue());
             }
-            visit(shape.child(schema, each.getKey()), place, each.getValue());
+            path.removeLast();
         }
     }
 
-    private static boolean isTypeMeta(String field) {
-        return field.equals("kind") || field.equals("apiVersion");
-    }
-
-    private void scalar(FieldSchema field, String path, JsonNode node) {
-        ScalarType type = field.type();
-        switch (type) {
-            case STRING, BYTES -> {
-                if (!node.isString()) {
-                    error(path, "expected string, got " + GoValues.boxed(node));
-                }
+    private void list(Shape shape, JsonNode list) {
+        boolean named = shape.list() == Shape.Form.SEPARABLE;
+        Set<String> seen = new HashSet<>();
+        for (int i = 0; i < list.size(); i++) {
+            int index = i;
+            JsonNode item = list.get(i);
+            String refusal = named ? PathElements.refusal(shape, item) : "";
+            if (!refusal.isEmpty()) {
+                error("element " + i + ": " + refusal);
+                return;
             }
-            case BOOLEAN -> {
-                if (!node.isBoolean()) {
-                    error(path, "expected boolean, got &{" + GoText.of(node) + "}");
-                }
+            Supplier<String> step =
+                    () ->
+                            named
+                                    ? PathElements.text(PathElements.of(shape, item))
+                                    : "[" + index + "]";
+            if (named && unique && !seen.add(PathElements.of(shape, item))) {
+                error("duplicate entries for key " + step.get());
             }
-            case INT32, INT64, DOUBLE -> {
-                if (!node.isNumber()) {
-                    error(path, "expected numeric (int or float), got " + GoText.typeName(node));
-                }
-            }
-            case QUANTITY, TIME, MICRO_TIME, DURATION, INT_OR_STRING -> {
-                if (node.isContainer()) {
-                    error(path, "expected any scalar, got &{" + GoText.of(node) + "}");
-                }
-            }
-            case RAW_OBJECT, ANY, OBJECT -> {}
+            path.add(step);
+            visit(shape.item(), item);
+            path.removeLast();
         }
     }
 
-    private void error(String path, String what) {
-        errors.add(path.isEmpty() ? what : path + ": " + what);
+    private void error(String what) {
+        errors.add(
+                path.stream().map(Supplier::get).collect(Collectors.joining("", "", ": ")) + what);
     }
 }

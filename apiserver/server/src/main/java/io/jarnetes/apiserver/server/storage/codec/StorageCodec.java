@@ -99,9 +99,14 @@ public final class StorageCodec {
             ObjectNode beta = converter.convert(codec.canonical(copy), stored);
             return codec.encodeCanonical(beta, MediaType.JSON);
         }
-        ObjectNode written = same ? copy : converter.convert(copy, stored);
+        ObjectNode written = same ? copy : converter.toStored(copy, stored);
         byte[] bytes = codec.encode(written, mediaType);
         return mediaType == MediaType.JSON ? withNewline(bytes) : bytes;
+    }
+
+    /** Changes a custom resource as encoding and decoding it would. */
+    public ObjectNode roundTrip(ObjectNode object) {
+        return converter.convert(converter.toStored(object, stored), hub);
     }
 
     /** Compact JSON of an object, including its resourceVersion. */

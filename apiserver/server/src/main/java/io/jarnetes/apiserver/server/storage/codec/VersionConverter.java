@@ -28,4 +28,9 @@ public interface VersionConverter {
     default List<ObjectNode> convert(List<ObjectNode> objects, GroupVersionKind to) {
         return objects.stream().map(object -> convert(object, to)).toList();
     }
+
+    /** Converts an object that is about to be written to etcd, and may change it. */
+    default ObjectNode toStored(ObjectNode object, GroupVersionKind stored) {
+        return convert(object, stored);
+    }
 }

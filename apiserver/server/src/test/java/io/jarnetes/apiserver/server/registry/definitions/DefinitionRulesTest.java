@@ -108,4 +108,23 @@ class DefinitionRulesTest {
                 .startsWith("status.storedVersions[0]: Invalid value: \"v1\": missing from");
         assertThat(List.of(errors(old, old))).containsExactly("");
     }
+
+    @Test
+    void aStoredDefinitionMayKeepItsFaultsButGetNoNewOnes() {
+        ObjectNode old =
+                definition(
+                        "example.com",
+                        "'deprecationWarning': 'x', 'schema': {'openAPIV3Schema': {'type': 'object',"
+                                + " 'additionalProperties': false, 'properties': {'a': {'type': 'string'}}}}");
+        assertThat(errors(old, null))
+                .contains("deprecated versions", "at the root", "mutual exclusive");
+        ObjectNode next = old.deepCopy();
+        ObjectNode added = next.withObject("/spec/versions/0/schema/openAPIV3Schema/properties/b");
+        assertThat(errors(next, old))
+                .isEqualTo(
+                        "spec.validation.openAPIV3Schema.properties[b].type: Required value:"
+                                + " must not be empty for specified object fields");
+        added.put("type", "string");
+        assertThat(errors(next, old)).isEmpty();
+    }
 }

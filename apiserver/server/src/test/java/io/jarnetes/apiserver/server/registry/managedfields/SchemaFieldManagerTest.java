@@ -7,7 +7,9 @@ import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.DecodeException;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
+import io.jarnetes.kubemodel.Trees;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -81,5 +83,23 @@ class SchemaFieldManagerTest {
         ObjectNode same = object.deepCopy();
         manager.noteUpdate(same, object, "two", "", "2026-01-02T00:00:00Z");
         assertThat(same).isEqualTo(object);
+    }
+
+    @Test
+    void theOldestUpdatesAreJoined() {
+        ObjectNode object = Trees.object().put("apiVersion", "v1").put("kind", "ConfigMap");
+        for (int i = 10; i < 22; i++) {
+            ObjectNode old = object.deepCopy();
+            object.withObject("/data").put("k" + i, "v");
+            manager.noteUpdate(
+                    object, i == 10 ? null : old, "m" + i, "", "2026-01-" + i + "T00:00:00Z");
+        }
+        List<ManagedEntry> entries = ManagedEntry.read(object);
+        assertThat(entries)
+                .extracting(ManagedEntry::manager)
+                .hasSize(10)
+                .startsWith("ancient-changes", "m13");
+        assertThat(entries.getFirst().fields().toTree().path("f:data").propertyNames())
+                .containsExactly(".", "f:k10", "f:k11", "f:k12");
     }
 }

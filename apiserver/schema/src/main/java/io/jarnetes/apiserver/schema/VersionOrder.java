@@ -1,4 +1,4 @@
-package io.jarnetes.apiserver.server.customresources;
+package io.jarnetes.apiserver.schema;
 
 import java.util.Comparator;
 import java.util.regex.Matcher;
@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * v3beta1, v12alpha1, foo1, foo10}. Those that don't look like Kubernetes' own come last, in
  * alphabetical order.
  */
-final class VersionOrder {
+public final class VersionOrder {
 
     private static final Pattern KUBERNETES =
             Pattern.compile("v(\\d{1,9})(?:(alpha|beta)(\\d{1,9}))?");
@@ -35,7 +35,7 @@ final class VersionOrder {
         }
     }
 
-    static final Comparator<String> PREFERRED_FIRST =
+    public static final Comparator<String> PREFERRED_FIRST =
             Comparator.comparing(
                     Rank::of,
                     Comparator.comparingInt(Rank::level)

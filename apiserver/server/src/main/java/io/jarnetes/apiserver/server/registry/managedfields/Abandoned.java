@@ -1,0 +1,86 @@
+package io.jarnetes.apiserver.server.registry.managedfields;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Removes the fields that a manager applied before, and that nobody owns any more. */
+final class Abandoned {
+
+    private Abandoned() {}
+
+    /**
+     * Takes all of the last configuration out of a copy, and lets the owners of each version put
+     * theirs back. What is still missing then, and was in that configuration, is abandoned. Fields
+     * that nobody ever owned, such as defaults, go only with their container.
+     *
+     * @param last the manager's entry before this apply
+     * @param owners all entries, with the manager's new one instead of the last
+     */
+    static ObjectNode remove(
+            Target target, ObjectNode merged, ManagedEntry last, List<ManagedEntry> owners) {
+        String version = last.apiVersion();
+        FieldSet stillOwned = new FieldSet();
+        Map<String, FieldSet> owned = new LinkedHashMap<>(Map.of(version, stillOwned));
+        owners.forEach(each ->
+                owned.computeIfAbsent(each.apiVersion(), _ -> new FieldSet())
+                        .addAll(each.fields()));
+        if (last.fields().minus(stillOwned).isEmpty()) {
+            return merged;
+        }
+        Shape shape = target.shape(version);
+        ObjectNode whole = target.in(version, merged);
+        FieldSet candidates = target.restrict(last.fields().withStructs(shape));
+        ObjectNode rest = without(shape, whole, candidates);
+        for (Map.Entry<String, FieldSet> each : owned.entrySet()) {
+            Shape theirs = target.shape(each.getKey());
+            ObjectNode all =
+                    each.getKey().equals(version) ? whole : target.in(each.getKey(), merged);
+            FieldSet missing = missing(theirs, all, target.in(each.getKey(), rest));
+            rest = without(theirs, all, missing.minus(each.getValue().withStructs(theirs)));
+        }
+        FieldSet abandoned = missing(shape, whole, target.in(version, rest)).and(candidates);
+        return target.in(target.version(), without(shape, whole, abandoned));
+    }
+
+    private static FieldSet missing(Shape shape, ObjectNode whole, ObjectNode part) {
+        return AppliedSet.of(shape, whole)
+                .withStructs(shape)
+                .minus(AppliedSet.of(shape, part).withStructs(shape));
+    }
+
+    private static ObjectNode without(Shape shape, ObjectNode object, FieldSet fields) {
+        ObjectNode copy = object.deepCopy();
+        removeInside(shape, copy, fields);
+        return copy;
+    }
+
+    private static void removeInside(Shape shape, JsonNode node, FieldSet fields) {
+        if (shape.kind(node) == Shape.Kind.LEAF) {
+            return;
+        }
+        if (node instanceof ObjectNode map) {
+            map.properties()
+                    .removeIf(each ->
+                            goes(
+                                    shape.child(each.getKey()),
+                                    each.getValue(),
+                                    fields.child("f:" + each.getKey())));
+        } else if (node instanceof ArrayNode list) {
+            list.removeIf(
+                    item -> goes(shape.item(), item, fields.child(PathElements.of(shape, item))));
+        }
+    }
+
+    /** Whether a node goes as a whole; otherwise its parts in the set are removed. */
+    private static boolean goes(Shape shape, JsonNode node, @Nullable FieldSet fields) {
+        if (fields != null && !fields.member()) {
+            removeInside(shape, node, fields);
+        }
+        return fields != null && fields.member();
+    }
+}
