@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.http;
 
+import io.jarnetes.text.regexp.GoRegexp;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Implements {@code --cors-allowed-origins}: from which origins scripts in a browser may call this
@@ -9,19 +9,19 @@ import java.util.regex.Pattern;
  */
 final class Cors {
 
-    private final List<Pattern> origins;
+    private final List<GoRegexp> origins;
 
     /**
      * @param origins regular expressions that are matched against the Origin header; empty for none
      */
-    Cors(List<Pattern> origins) {
+    Cors(List<GoRegexp> origins) {
         this.origins = List.copyOf(origins);
     }
 
     /** Whether this was a browser's preflight request, which has been answered now. */
     boolean answers(ServerExchange exchange) {
         String origin = exchange.headers().get("Origin", "");
-        if (origin.isEmpty() || origins.stream().noneMatch(each -> each.matcher(origin).find())) {
+        if (origin.isEmpty() || origins.stream().noneMatch(each -> each.occursIn(origin))) {
             return false;
         }
         exchange.preset("Access-Control-Allow-Origin", origin);

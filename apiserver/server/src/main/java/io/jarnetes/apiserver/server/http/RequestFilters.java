@@ -25,6 +25,7 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.net.server.ResponseClosedException;
 import io.jarnetes.text.GoDuration;
+import io.jarnetes.text.regexp.GoRegexp;
 import io.netty.handler.codec.http.HttpHeaders;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -35,7 +36,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.ToIntFunction;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,7 +79,7 @@ public final class RequestFilters implements Application {
             Duration requestTimeout,
             double goawayChance,
             String strictTransport,
-            List<Pattern> corsOrigins) {}
+            List<GoRegexp> corsOrigins) {}
 
     /**
      * @param flows decides which requests wait; null to use only {@code maxInFlight} and {@code

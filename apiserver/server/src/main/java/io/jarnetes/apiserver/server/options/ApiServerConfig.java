@@ -7,12 +7,12 @@ import io.jarnetes.apiserver.server.authorization.modes.AuthorizerFile;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.net.proxy.ReverseProxy;
+import io.jarnetes.text.regexp.GoRegexp;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -247,7 +247,7 @@ public record ApiServerConfig(
             double goawayChance,
             boolean priorityAndFairness,
             String strictTransport,
-            List<Pattern> corsOrigins) {}
+            List<GoRegexp> corsOrigins) {}
 
     /**
      * A certificate for some hosts.

@@ -2,10 +2,10 @@ package io.jarnetes.apiserver.server.options;
 
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
+import io.jarnetes.text.regexp.GoRegexp;
+import io.jarnetes.text.regexp.RegexpException;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 
 /** The flags of {@code kube-apiserver} for all requests; errors are upstream's. */
 final class RequestFlags {
@@ -89,14 +89,14 @@ final class RequestFlags {
         }
         String wrong = "";
         try {
-            Pattern.compile(origin);
+            GoRegexp.compile(origin);
             boolean start = origin.contains("^") || origin.contains("//");
             boolean end = origin.contains("$") || origin.contains(":");
             if (!start || !end) {
                 wrong = "regular expression does not pin to start/end of host in the origin header";
             }
-        } catch (PatternSyntaxException e) {
-            wrong = "error parsing regexp: " + e.getDescription() + ": `" + origin + "`";
+        } catch (RegexpException e) {
+            wrong = String.valueOf(e.getMessage());
         }
         if (!wrong.isEmpty()) {
             errors.add(
@@ -118,6 +118,6 @@ final class RequestFlags {
                 goawayChance.get(),
                 priorityAndFairness.get(),
                 String.join("; ", strictTransport.get()),
-                corsOrigins.get().stream().map(Pattern::compile).toList());
+                corsOrigins.get().stream().map(GoRegexp::compile).toList());
     }
 }
