@@ -25,6 +25,7 @@ import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.MemberOptions.Feature;
 import io.jarnetes.etcd.server.metrics.ServerMetrics;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
+import io.jarnetes.etcd.server.peer.protocol.MessageDecoder;
 import io.jarnetes.etcd.storage.auth.AuthInfo;
 import io.jarnetes.etcd.storage.auth.AuthStore;
 import io.jarnetes.etcd.storage.backend.Backend;
@@ -284,6 +285,10 @@ public final class EtcdMember {
             long id, byte[] data, Executor where, long maxApplyGap) {
         if (core.isStopped()) {
             return CompletableFuture.failedFuture(ServerError.STOPPED.exception());
+        }
+        if (data.length > MessageDecoder.MAX_ENTRY_BYTES) {
+            // No member with a heap like ours could receive it, so nothing more would be committed.
+            return CompletableFuture.failedFuture(ServerError.REQUEST_TOO_LARGE.exception());
         }
         if (raft().committed() > applied() + maxApplyGap || !core.proposals().hasRoom()) {
             return CompletableFuture.failedFuture(ServerError.TOO_MANY_REQUESTS.exception());

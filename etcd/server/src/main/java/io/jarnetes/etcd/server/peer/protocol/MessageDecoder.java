@@ -14,6 +14,9 @@ public final class MessageDecoder implements StreamDecoder {
     public static final int MAX_MESSAGE_BYTES =
             (int) Math.min(512 << 20, Runtime.getRuntime().maxMemory() / 8);
 
+    /** The largest data of an entry that fits into a message, beside its other fields. */
+    public static final int MAX_ENTRY_BYTES = MAX_MESSAGE_BYTES - 1024;
+
     private final long maxBytes;
 
     public MessageDecoder(long maxBytes) {
