@@ -14,6 +14,9 @@ public final class ConnectionShare implements AutoCloseable {
     private volatile long muchSince;
     private volatile boolean closed;
 
+    /** The least that it has held since {@code muchSince}. */
+    private long leastBytes;
+
     ConnectionShare(MemoryBudget budget, LongConsumer disconnect) {
         this.budget = budget;
         this.disconnect = disconnect;
@@ -34,11 +37,18 @@ public final class ConnectionShare implements AutoCloseable {
         return bytes;
     }
 
+    /**
+     * The time starts again when the amount doubles. A client with many watches always holds much,
+     * and must not look stalled the moment it gets a large response.
+     */
     synchronized void count(long more) {
-        if (bytes < MUCH_BYTES && bytes + more >= MUCH_BYTES) {
+        long sum = bytes + more;
+        leastBytes = Math.min(leastBytes, sum);
+        if (sum >= MUCH_BYTES && (leastBytes < MUCH_BYTES || sum > 2 * leastBytes)) {
             muchSince = budget.now();
+            leastBytes = sum;
         }
-        bytes += more;
+        bytes = sum;
     }
 
     boolean holdsMuchSince(long nanos) {

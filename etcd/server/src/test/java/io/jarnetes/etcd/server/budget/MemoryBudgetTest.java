@@ -59,4 +59,17 @@ class MemoryBudgetTest {
         assertThat(closed).containsExactly("stalled");
         next.reserve(20 * MIB);
     }
+
+    @Test
+    void aClientWithManyWatchesHasTimeToReadALargeResponse() throws Refusal {
+        Share watching = client("watching", 1);
+        now.addAndGet(MemoryBudget.PATIENCE.toNanos());
+        watching.reserve(60 * MIB);
+        assertRefused(client("next", 0), 60, Code.UNAVAILABLE);
+        assertThat(closed).isEmpty();
+        now.addAndGet(MemoryBudget.PATIENCE.toNanos());
+        watching.reserve(MIB);
+        assertRefused(client("next", 0), 60, Code.UNAVAILABLE);
+        assertThat(closed).containsExactly("watching");
+    }
 }
