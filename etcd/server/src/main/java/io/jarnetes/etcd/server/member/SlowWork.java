@@ -7,7 +7,10 @@ import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Runs one kind of slow work for callers, such as hashing. Only so much of it may wait. */
+/**
+ * Runs slow work for other members, which have no share of the clients' budget. Only so much of it
+ * may wait.
+ */
 public final class SlowWork {
     private final Executor executor;
     private final Semaphore places;

@@ -1,7 +1,6 @@
 package io.jarnetes.etcd.server.v3rpc;
 
 import com.google.protobuf.Message;
-import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthDisableRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthDisableResponse;
@@ -40,9 +39,9 @@ import io.jarnetes.etcd.proto.etcdserverpb.AuthenticateRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthenticateResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.InternalAuthenticateRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
+import io.jarnetes.etcd.server.budget.Share;
 import io.jarnetes.etcd.server.member.Caller;
 import io.jarnetes.etcd.server.member.EtcdMember;
-import io.jarnetes.etcd.server.member.SlowWork;
 import io.jarnetes.etcd.server.v3rpc.call.Rpc;
 import io.jarnetes.etcd.storage.auth.AuthException;
 import io.jarnetes.etcd.storage.auth.AuthStore;
@@ -52,17 +51,13 @@ import java.util.function.Supplier;
 
 /** The service Auth. Passwords are hashed and checked on the background pool. */
 final class AuthService extends AuthGrpc.AuthImplBase {
-    private static final int MAX_WAITING_PASSWORDS = 4_096;
-
     private final Rpc rpc;
-    private final SlowWork slow;
     private final EtcdMember member;
     private final AuthStore auth;
 
     AuthService(Rpc rpc) {
         this.rpc = rpc;
         this.member = rpc.member();
-        this.slow = new SlowWork(member.runtime().background(), MAX_WAITING_PASSWORDS);
         this.auth = member.stores().auth();
     }
 
@@ -109,13 +104,14 @@ final class AuthService extends AuthGrpc.AuthImplBase {
                 () -> {
                     rpc.requireVoter();
                     Executor loop = Rpc.here();
-                    return member.linearizable().thenCompose(v -> login(r, observer, loop));
+                    Share share = rpc.share();
+                    return member.linearizable().thenCompose(v -> login(r, share, loop));
                 });
     }
 
     private CompletableFuture<AuthenticateResponse> login(
-            AuthenticateRequest r, StreamObserver<?> observer, Executor loop) {
-        return background(observer, () -> checkPassword(r))
+            AuthenticateRequest r, Share share, Executor loop) {
+        return rpc.background(share, () -> checkPassword(r))
                 .thenCompose(checked -> {
                     var login =
                             InternalAuthenticateRequest.newBuilder()
@@ -125,16 +121,12 @@ final class AuthService extends AuthGrpc.AuthImplBase {
                             .thenCompose(answer ->
                                     checked == auth.revision()
                                             ? done(answer)
-                                            : login(r, observer, loop));
+                                            : login(r, share, loop));
                 });
     }
 
     private CompletableFuture<AuthenticateResponse> done(Message answer) {
         return CompletableFuture.completedFuture((AuthenticateResponse) withHeader(answer));
-    }
-
-    private <T> CompletableFuture<T> background(StreamObserver<?> call, Supplier<T> work) {
-        return slow.run(((ServerCallStreamObserver<?>) call)::isCancelled, work);
     }
 
     private long checkPassword(AuthenticateRequest r) {
@@ -165,7 +157,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
                     rpc.requireVoter();
                     Caller caller = rpc.caller();
                     Executor loop = Rpc.here();
-                    return background(observer, hashed)
+                    return rpc.background(rpc.share(), hashed)
                             .thenCompose(request -> member.propose(request, caller, loop))
                             .thenApply(response -> type.cast(withHeader(response)));
                 });

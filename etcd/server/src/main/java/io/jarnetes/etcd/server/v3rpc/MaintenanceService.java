@@ -25,9 +25,9 @@ import io.jarnetes.etcd.proto.etcdserverpb.StatusRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.StatusResponse;
 import io.jarnetes.etcd.server.apply.ServerError;
 import io.jarnetes.etcd.server.apply.ServerException;
+import io.jarnetes.etcd.server.budget.Share;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.server.member.EtcdMember;
-import io.jarnetes.etcd.server.member.SlowWork;
 import io.jarnetes.etcd.server.tasks.Downgrades;
 import io.jarnetes.etcd.server.tasks.MemberStatus;
 import io.jarnetes.etcd.server.v3rpc.call.Rpc;
@@ -35,14 +35,10 @@ import io.jarnetes.etcd.storage.auth.AuthException;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.mvcc.KeyValueHash;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /** The service Maintenance. */
 final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
-    private static final int MAX_WAITING_SCANS = 256;
-
     private final Rpc rpc;
-    private final SlowWork slow;
     private final EtcdMember member;
     private final HealthService health;
     private final Downgrades downgrades;
@@ -50,17 +46,12 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     MaintenanceService(Rpc rpc, HealthService health, Downgrades downgrades) {
         this.rpc = rpc;
         this.member = rpc.member();
-        this.slow = new SlowWork(member.runtime().background(), MAX_WAITING_SCANS);
         this.health = health;
         this.downgrades = downgrades;
     }
 
     private boolean at35() {
         return member.config().compatibility() == Compatibility.V3_5;
-    }
-
-    private <T> CompletableFuture<T> background(StreamObserver<?> call, Supplier<T> work) {
-        return slow.run(((ServerCallStreamObserver<?>) call)::isCancelled, work);
     }
 
     /** Refuses all callers except root. 3.5 uses the auth store's own error text. */
@@ -125,7 +116,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 () -> {
                     rpc.requireVoter();
                     requireAdmin();
-                    return background(observer, () -> hashKv(request));
+                    return rpc.background(rpc.share(), () -> hashKv(request));
                 });
     }
 
@@ -148,10 +139,11 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 () -> {
                     rpc.requireVoter();
                     requireAdmin();
+                    Share share = rpc.share();
                     return member.databaseSnapshot()
                             .thenCompose(snapshot -> {
                                 snapshot.close();
-                                return background(observer, this::hashAll);
+                                return rpc.background(share, this::hashAll);
                             })
                             .thenApply(hash ->
                                     HashResponse.newBuilder()
@@ -179,11 +171,12 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                     health.defragmenting(true);
                     member.metrics().defragging.set(1);
                     long began = System.nanoTime();
+                    Share share = rpc.share();
                     // Commit first, because the uncommitted changes may free pages.
                     return member.committedDatabase()
                             .thenCompose(database ->
-                                    background(
-                                            observer,
+                                    rpc.background(
+                                            share,
                                             () -> {
                                                 database.defrag();
                                                 return DefragmentResponse.getDefaultInstance();
