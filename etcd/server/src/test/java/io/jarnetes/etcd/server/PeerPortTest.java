@@ -92,6 +92,19 @@ class PeerPortTest {
     }
 
     @Test
+    void strangersShareOneLabelInTheMetrics() throws Exception {
+        Map<String, String> headers = new HashMap<>(ofPeer);
+        headers.put("X-Server-From", "abcdef");
+        ask("POST", "/raft", headers, "junk".getBytes(UTF_8));
+        try (var metrics =
+                cluster.endpoints().getFirst().resolve("/metrics").toURL().openStream()) {
+            assertThat(new String(metrics.readAllBytes(), UTF_8))
+                    .contains("peer_received_failures_total{From=\"0\"}")
+                    .doesNotContain("\"abcdef\"");
+        }
+    }
+
+    @Test
     void aSnapshotNeedsItsMessage() {
         assertThat(ask("POST", "/raft/snapshot", ofPeer, new byte[8]))
                 .isEqualTo("400 wrong raft message type");

@@ -59,7 +59,8 @@ final class GatewayCommand implements ProxyProgram.Command {
                             : new InetSocketAddress(own.host(), own.port()));
             Duration delay =
                     retryDelay.get().isPositive() ? retryDelay.get() : Duration.ofMinutes(5);
-            try (TcpGateway gateway = new TcpGateway(listener, backends, delay, log)) {
+            try (TcpGateway gateway =
+                    new TcpGateway(listener, backends, delay, TcpGateway.MAX_CONNECTIONS, log)) {
                 gateway.start();
                 ProxyProgram.ready(invocation, log);
                 invocation.stop().join();

@@ -19,11 +19,12 @@ final class TcpGateway implements AutoCloseable {
     private static final Duration DIAL_LIMIT = Duration.ofSeconds(10);
 
     /** A connection takes about 40 KiB, so all together get a third of the heap. */
-    private static final long MAX_CONNECTIONS = Runtime.getRuntime().maxMemory() / (128 << 10);
+    static final long MAX_CONNECTIONS = Runtime.getRuntime().maxMemory() / (128 << 10);
 
     private final AtomicInteger connections = new AtomicInteger();
     private final ServerSocket listener;
     private final Duration retryDelay;
+    private final long maxConnections;
     private final Log log;
     private final List<Remote> remotes;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
@@ -48,9 +49,15 @@ final class TcpGateway implements AutoCloseable {
     /**
      * @param retryDelay how long a member isn't used after it refused a connection
      */
-    TcpGateway(ServerSocket listener, List<Backend> backends, Duration retryDelay, Log log) {
+    TcpGateway(
+            ServerSocket listener,
+            List<Backend> backends,
+            Duration retryDelay,
+            long maxConnections,
+            Log log) {
         this.listener = listener;
         this.retryDelay = retryDelay;
+        this.maxConnections = maxConnections;
         this.log = log;
         this.remotes = backends.stream().map(Remote::new).toList();
     }
@@ -68,10 +75,10 @@ final class TcpGateway implements AutoCloseable {
         while (!closed) {
             try {
                 Socket client = listener.accept();
-                if (connections.get() >= MAX_CONNECTIONS) {
+                if (connections.get() >= maxConnections) {
                     close(client);
                     throw new IOException(
-                            "there are " + MAX_CONNECTIONS + " connections; raise -Xmx for more");
+                            "there are " + maxConnections + " connections; raise -Xmx for more");
                 }
                 connections.incrementAndGet();
                 Thread.ofVirtual().start(() -> serve(client));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.base.Eventually;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.TestPorts;
+import io.jarnetes.base.log.Log;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -13,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -148,5 +150,30 @@ class GatewayCommandTest {
                         "should not resolve to the gateway listen addr",
                         "unknown flag: --nonsense",
                         "unknown command \"begin\" for \"etcd gateway\"");
+    }
+
+    @Test
+    void connectionsBeyondTheLimitAreClosedUntilOneEnds() throws Exception {
+        List<Integer> ports = TestPorts.take(2);
+        member("a", ports.get(0));
+        int port = ports.get(1);
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        List<Backend> members = List.of(Backend.of("127.0.0.1:" + ports.get(0)));
+        try (var gateway =
+                        new TcpGateway(
+                                new ServerSocket(port, 0, loopback),
+                                members,
+                                Duration.ofHours(1),
+                                1,
+                                Log.none());
+                Socket first = new Socket(loopback, port);
+                Socket second = new Socket(loopback, port)) {
+            gateway.start();
+            second.setSoTimeout(60_000);
+            assertThat(second.getInputStream().read()).isEqualTo(-1);
+            first.shutdownOutput();
+            assertThat(first.getInputStream()).hasContent("a");
+            Eventually.until("the place to be free", () -> answer(port).equals("a2"));
+        }
     }
 }
