@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.customresources;
 
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.reviews.HookClient;
 import io.jarnetes.apiserver.server.reviews.HookClients;
 import io.jarnetes.apiserver.server.reviews.HookException;
 import io.jarnetes.apiserver.server.tree.Meta;
@@ -90,6 +91,9 @@ record ConversionHook(JsonNode configuration, HookClients clients) {
         ObjectNode answer =
                 clients.of(configuration.path("clientConfig"))
                         .ask(kind, review.toString().getBytes(StandardCharsets.UTF_8), PATIENCE);
+        if (version.equals("v1")) {
+            HookClient.requireKind(answer, kind);
+        }
         if (!(answer.get("response") instanceof ObjectNode response)) {
             throw new HookException("no response provided");
         }
