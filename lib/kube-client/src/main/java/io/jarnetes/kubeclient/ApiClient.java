@@ -269,21 +269,20 @@ public final class ApiClient implements AutoCloseable {
     }
 
     /**
-     * Sends a small request without blocking, and without waiting for a turn. The future completes
-     * on the network thread, so what depends on it must not block. It fails with {@link
-     * ApiException}.
+     * Sends a small request without waiting for a turn; only renewing credentials blocks. The
+     * future completes on the network thread, so what depends on it must not block. It fails with
+     * {@link ApiException}.
      */
     public CompletableFuture<KubeObject> sendAsync(
             String method, String path, @Nullable JsonNode object) {
         String what = method + " " + path;
-        CompletableFuture<ClientResponse> sent =
-                http.send(
-                        request(
-                                method,
-                                path,
-                                JSON_TYPE,
-                                JSON_TYPE,
-                                object == null ? null : Json.bytes(object)));
+        byte[] body = object == null ? null : Json.bytes(object);
+        CompletableFuture<ClientResponse> sent;
+        try {
+            sent = http.send(request(method, path, JSON_TYPE, JSON_TYPE, body));
+        } catch (ApiException noCredentials) {
+            return CompletableFuture.failedFuture(noCredentials);
+        }
         return sent.copy()
                 .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .handle((response, failure) -> {

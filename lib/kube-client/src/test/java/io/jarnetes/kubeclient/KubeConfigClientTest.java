@@ -120,6 +120,26 @@ class KubeConfigClientTest {
     }
 
     @Test
+    void aKeyWithoutACertificateIsNotUsed() throws Exception {
+        assertThat(
+                        ask(
+                                load(
+                                        serve(ClientAuth.NONE),
+                                        "tls-server-name: kubernetes",
+                                        "token: t, client-key-data: eA==")))
+                .contains("Bearer t");
+    }
+
+    @Test
+    void aFailingPluginFailsTheFuture() throws Exception {
+        String user = "exec: {apiVersion: client.authentication.k8s.io/v1beta1, command: 'false'}";
+        try (ApiClient client = ApiClient.connect(load(serve(ClientAuth.NONE), "", user), "test")) {
+            assertThat(client.sendAsync("GET", "/x", null).exceptionNow())
+                    .hasMessageContaining("exit code 1");
+        }
+    }
+
+    @Test
     void passesAnHttpProxy() throws Exception {
         assertThat(
                         through(

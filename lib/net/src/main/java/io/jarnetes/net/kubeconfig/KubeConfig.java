@@ -71,6 +71,9 @@ public final class KubeConfig {
         if (!config.usableUser().equals(config.user)) {
             log.warn("Credentials are not sent to another machine without TLS", "file", file);
         }
+        if (config.user.key().isSet() && !config.user.certificate().isSet()) {
+            log.warn("A client-key has no effect without a client-certificate", "file", file);
+        }
         return config;
     }
 

@@ -39,9 +39,6 @@ record UserEntry(
         user.refuseIf(
                 certificate.isSet() && !key.isSet(),
                 "client-key-data or client-key must be specified for %s to use the clientCert authentication method.");
-        user.refuseIf(
-                key.isSet() && !certificate.isSet(),
-                "%s has a client-key, but no client-certificate");
         Source token = new Source(user.text("token"), user.file("tokenFile"));
         Source basic = basic(user.text("username"), user.text("password"));
         user.refuseIf(
