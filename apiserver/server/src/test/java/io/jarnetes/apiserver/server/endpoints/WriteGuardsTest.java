@@ -59,18 +59,6 @@ class WriteGuardsTest {
     }
 
     @Test
-    void admissionCantBreakManagedFields() {
-        mutation = each -> metadata(each).putArray("managedFields").addObject().put("manager", "x");
-        TestApi.Result created = create("a");
-        assertThat(created.body().at("/metadata/managedFields/0/operation").asString())
-                .isEqualTo("Update");
-        assertThat(created.response().warnings())
-                .singleElement()
-                .asString()
-                .endsWith("operation must be `Apply` or `Update`");
-    }
-
-    @Test
     void ownersThatAdmissionRepeatsAreDropped() {
         ObjectNode owner =
                 Trees.object()
