@@ -6,6 +6,7 @@ import io.jarnetes.base.yaml.Nesting;
 import io.jarnetes.text.JsonScanner;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * Estimates how many values a body has, before it is decoded. Two bytes such as {@code {}} become a
@@ -17,6 +18,10 @@ final class BodyValues {
     private static final int MIN_COUNTED_BYTES = 8 * 1024;
     private static final int VALUE_BYTES = 512;
     private static final long MAX_VALUES = Runtime.getRuntime().maxMemory() / 4 / VALUE_BYTES;
+
+    /** The decoder lets up to 99 % of the values come from aliases. */
+    private static final int ALIAS_FACTOR = 100;
+
     private static final byte[] PROTOBUF = {'k', '8', 's', 0};
     private static final int VARINT = 0;
     private static final int DELIMITED = 2;
@@ -32,7 +37,8 @@ final class BodyValues {
      * @throws ApiException 413 if that is more than a quarter of the heap, 429
      */
     static void reserve(byte[] body, ApiResponse response) {
-        if (body.length < MIN_COUNTED_BYTES) {
+        boolean aliased = mayHaveAliases(body);
+        if (body.length < MIN_COUNTED_BYTES && !aliased) {
             return;
         }
         long values = count(body);
@@ -41,11 +47,33 @@ final class BodyValues {
                     "the body has about %d values, and the server's heap allows %d"
                             .formatted(values, MAX_VALUES));
         }
-        response.reserve(values * VALUE_BYTES);
+        response.reserve(values * VALUE_BYTES * (aliased ? ALIAS_FACTOR : 1));
+    }
+
+    private static boolean isProtobuf(byte[] body) {
+        return Arrays.equals(
+                body, 0, Math.min(body.length, PROTOBUF.length), PROTOBUF, 0, PROTOBUF.length);
+    }
+
+    /** Whether it may be YAML in which an alias begins like an earlier anchor. */
+    private static boolean mayHaveAliases(byte[] body) {
+        if (body.length == 0 || isProtobuf(body)) {
+            return false;
+        }
+        BitSet anchors = new BitSet();
+        for (int i = 0; i + 1 < body.length; i++) {
+            int next = Byte.toUnsignedInt(body[i + 1]);
+            if (body[i] == '&' && next > ' ') {
+                anchors.set(next);
+            } else if (body[i] == '*' && anchors.get(next)) {
+                return !JsonScanner.complaint(body).isEmpty();
+            }
+        }
+        return false;
     }
 
     private static long count(byte[] body) {
-        if (Arrays.equals(body, 0, PROTOBUF.length, PROTOBUF, 0, PROTOBUF.length)) {
+        if (isProtobuf(body)) {
             return fields(ByteBuffer.wrap(body).position(PROTOBUF.length), 0);
         }
         // In YAML, only a parser can tell where a text ends. So the separators in texts count too.

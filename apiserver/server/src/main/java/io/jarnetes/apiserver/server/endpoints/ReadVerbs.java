@@ -5,6 +5,7 @@ import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.registry.selectors.FieldSelector;
 import io.jarnetes.apiserver.server.registry.selectors.SelectorException;
 import io.jarnetes.apiserver.server.storage.StoredObject;
+import java.util.List;
 
 /** get, list, watch. */
 final class ReadVerbs {
@@ -22,7 +23,7 @@ final class ReadVerbs {
         }
         String version = call.query().text("resourceVersion");
         StoredObject object = call.store().get(call.readContext(), call.info().name(), version);
-        call.response().reserve(2L * object.json().length);
+        call.response().reserve(2L * object.json().length + call.auditBytes(List.of(object)));
         call.answer().send(200, call.encoder().contentType(), call.encoder().object(object));
     }
 

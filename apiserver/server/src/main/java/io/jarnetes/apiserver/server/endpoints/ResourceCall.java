@@ -13,6 +13,7 @@ import io.jarnetes.apiserver.server.registry.FieldValidation;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.storage.Listing;
+import io.jarnetes.apiserver.server.storage.StoredObject;
 import java.util.List;
 
 /**
@@ -30,6 +31,9 @@ record ResourceCall(
         BodyWriter answer,
         ApiResponse response) {
 
+    /** A growing buffer, its copy, a tree and the event take this many times a body's size. */
+    private static final int AUDIT_FACTOR = 10;
+
     RequestInfo info() {
         return request.info();
     }
@@ -46,10 +50,17 @@ record ResourceCall(
         return definition.namespaced() ? info().namespace() : "";
     }
 
+    /** About how much memory audit takes for a response with these objects. */
+    long auditBytes(List<StoredObject> objects) {
+        return response.keepsBody()
+                ? AUDIT_FACTOR * objects.stream().mapToLong(each -> each.json().length).sum()
+                : 0;
+    }
+
     /** Sends a list, as soon as there is memory to encode it. */
     void send(Listing listing) {
         stopIfCancelled();
-        response.reserve(encoder.memoryFor(listing));
+        response.reserve(encoder.memoryFor(listing) + auditBytes(listing.items()));
         answer.send(200, encoder.contentType(), encoder.list(listing));
     }
 

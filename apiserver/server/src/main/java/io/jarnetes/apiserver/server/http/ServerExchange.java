@@ -311,6 +311,11 @@ final class ServerExchange implements ApiResponse, Holder {
         kept = longRunning ? null : new ByteArrayOutputStream();
     }
 
+    @Override
+    public boolean keepsBody() {
+        return kept != null;
+    }
+
     /** The copy of the body; empty if none was kept. */
     byte[] keptBody() {
         return kept == null ? new byte[0] : kept.toByteArray();

@@ -33,8 +33,12 @@ final class EventBudget {
         used.addAndGet(bytes);
     }
 
-    /** Whether a history of this size must drop its oldest event. */
+    /**
+     * Whether a history of this size must drop its oldest event. Short histories may overdraw the
+     * budget, because long ones keep their bytes for as long as their resources are idle.
+     */
     boolean isExceededBy(long bytes) {
-        return bytes > shareBytes() || (bytes > RESERVED_BYTES && used.get() > totalBytes);
+        long limit = bytes > totalBytes / 8 ? totalBytes : totalBytes + totalBytes / 4;
+        return bytes > shareBytes() || (bytes > RESERVED_BYTES && used.get() > limit);
     }
 }

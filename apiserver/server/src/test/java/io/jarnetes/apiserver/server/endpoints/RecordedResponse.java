@@ -21,6 +21,18 @@ final class RecordedResponse implements ApiResponse {
     private int status;
     private volatile boolean closed;
     private volatile boolean ended;
+    boolean audited;
+    long reservedBytes;
+
+    @Override
+    public boolean keepsBody() {
+        return audited;
+    }
+
+    @Override
+    public void reserve(long bytes) {
+        reservedBytes = bytes;
+    }
 
     @Override
     public void addHeader(String name, String value) {

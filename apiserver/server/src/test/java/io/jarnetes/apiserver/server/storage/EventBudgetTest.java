@@ -53,6 +53,16 @@ class EventBudgetTest {
     }
 
     @Test
+    void idleHistoriesLeaveRoomForShortOnes() {
+        EventBudget full = new EventBudget(80 << 20);
+        full.add(90 << 20);
+        assertThat(full.isExceededBy(10 << 20)).isFalse();
+        assertThat(full.isExceededBy(11 << 20)).isTrue();
+        full.add(11 << 20);
+        assertThat(full.isExceededBy(2 << 20)).isTrue();
+    }
+
+    @Test
     void aCacheThatIsNotLoadedKeepsOnlyItsShare() {
         FakeEtcdKv kv = new FakeEtcdKv();
         EarlyEvents early = new EarlyEvents();

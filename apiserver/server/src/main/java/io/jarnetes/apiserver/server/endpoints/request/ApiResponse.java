@@ -18,9 +18,15 @@ public interface ApiResponse extends ResponseWriter {
     default void markRouted() {}
 
     /**
-     * Waits until the response may take this much memory, which it keeps until the request ends.
+     * Waits until the response may take this much memory, which it keeps until the request ends or
+     * reserves again.
      *
      * @throws io.jarnetes.apiserver.server.errors.ApiException 429
      */
     default void reserve(long bytes) {}
+
+    /** Whether the body is copied and decoded for an audit event. */
+    default boolean keepsBody() {
+        return false;
+    }
 }

@@ -4,7 +4,10 @@ import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.net.server.ResponseClosedException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * Memory that requests reserve before they allocate it. A request that finds no room waits, and
@@ -28,37 +31,56 @@ public final class Reservations {
 
     /**
      * Waits for room. A request that needs more than the limit is served too, but only one at a
-     * time, and it leaves a quarter to the others.
+     * time, and it leaves a quarter to the others. A second reservation replaces the first, so that
+     * no request waits for itself, or for another that waits for it.
      *
      * @throws ApiException 429 if there is no room in time
      * @throws ResponseClosedException if the client leaves meanwhile
      */
     public void reserve(Holder holder, long bytes) {
-        long start = System.nanoTime();
-        while (!takeOrWait(holder, Math.min(bytes, limitBytes / 4 * 3))) {
+        release(holder);
+        Set<Holder> stalled = Set.of();
+        // Time is counted in looks, so that a pause of the whole process refuses nobody.
+        for (long looks = 1; !takeSoon(holder, Math.min(bytes, limitBytes / 4 * 3)); looks++) {
             if (holder.closed()) {
                 throw new ResponseClosedException("the client closed the connection");
             }
-            if (System.nanoTime() - start > maxWait.toNanos()) {
+            if (looks * LOOK_MILLIS >= maxWait.toMillis()) {
                 throw ApiException.tooManyRequests(
                         "the server's memory for large requests is in use, please try again later",
                         1);
             }
-            holders.keySet().stream()
-                    .filter(each -> each.stalledNanos() > MAX_STALL.toNanos())
-                    .forEach(Holder::cancel);
+            stalled = cancelStalled(stalled);
         }
     }
 
-    private synchronized boolean takeOrWait(Holder holder, long bytes) {
-        if (usedBytes + bytes <= limitBytes) {
-            usedBytes += bytes;
-            holders.merge(holder, bytes, Long::sum);
-            return true;
-        }
+    /**
+     * Returns the stalled requests, and cancels those that were so at the last look too. Right
+     * after a pause of this process, every client seems stalled.
+     */
+    private Set<Holder> cancelStalled(Set<Holder> before) {
+        Set<Holder> now =
+                holders.keySet().stream()
+                        .filter(each -> each.stalledNanos() > MAX_STALL.toNanos())
+                        .collect(Collectors.toSet());
+        now.stream().filter(before::contains).forEach(Holder::cancel);
+        return now;
+    }
+
+    /** False if there is no room until the next look. */
+    private synchronized boolean takeSoon(Holder holder, long bytes) {
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS);
         try {
-            wait(LOOK_MILLIS);
-            return false;
+            while (usedBytes + bytes > limitBytes) {
+                long left = end - System.nanoTime();
+                if (left <= 0) {
+                    return false;
+                }
+                TimeUnit.NANOSECONDS.timedWait(this, left);
+            }
+            usedBytes += bytes;
+            holders.put(holder, bytes);
+            return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ResponseClosedException("interrupted while waiting for memory");

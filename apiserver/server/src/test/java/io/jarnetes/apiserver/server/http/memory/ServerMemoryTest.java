@@ -15,7 +15,7 @@ class ServerMemoryTest {
 
     private final Reservations memory = new Reservations(100, Duration.ofMinutes(5));
 
-    private final class Request implements Holder {
+    private class Request implements Holder {
         private long stalledNanos;
         private boolean closed;
 
@@ -79,5 +79,35 @@ class ServerMemoryTest {
         backlog.block(new Request(), new byte[40]);
         assertThat(oldest.closed).isTrue();
         assertThat(watches).noneMatch(Request::closed);
+    }
+
+    @Test
+    void aRequestDoesNotWaitForItself() {
+        Reservations impatient = new Reservations(100, Duration.ZERO);
+        Request request = new Request();
+        impatient.reserve(request, 60);
+        impatient.reserve(request, 70);
+        assertThatThrownBy(() -> impatient.reserve(new Request(), 31))
+                .isInstanceOf(ApiException.class);
+    }
+
+    @Test
+    void aClientThatGoesOnAfterAPauseOfTheServerIsKept() {
+        Request resumed =
+                new Request() {
+                    private int looks;
+
+                    @Override
+                    public long stalledNanos() {
+                        if (++looks == 1) {
+                            return Duration.ofHours(1).toNanos();
+                        }
+                        memory.release(this);
+                        return 0;
+                    }
+                };
+        memory.reserve(resumed, 60);
+        memory.reserve(new Request(), 60);
+        assertThat(resumed.closed()).isFalse();
     }
 }
