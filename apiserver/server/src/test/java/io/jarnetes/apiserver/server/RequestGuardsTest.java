@@ -267,4 +267,22 @@ class RequestGuardsTest {
                 .isNotEmpty()
                 .isEqualTo(items);
     }
+
+    @Test
+    void customItemsKeepTheirKindInYaml() throws Exception {
+        client.call(
+                "POST",
+                "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
+                ADMIN,
+                """
+                {"metadata":{"name":"toys.a.io"},"spec":{"group":"a.io","scope":"Cluster",
+                "names":{"kind":"Toy","plural":"toys"},"versions":[{"name":"v1","served":true,
+                "storage":true,"schema":{"openAPIV3Schema":{"type":"object"}}}]}}
+                """);
+        String path = "/apis/a.io/v1/toys";
+        String toy = "{\"apiVersion\":\"a.io/v1\",\"kind\":\"Toy\",\"metadata\":{\"name\":\"a\"}}";
+        Eventually.until("a toy", () -> client.call("POST", path, ADMIN, toy).status() == 201);
+        assertThat(client.call("GET", path, with("Accept", "application/yaml"), "").body())
+                .contains("- apiVersion: a.io/v1\n  kind: Toy\n");
+    }
 }

@@ -292,7 +292,7 @@ public final class Encoder {
     private Body yamlList(Listing listing) {
         ObjectNode list =
                 head(definition.listKind(), definition.groupVersion().toString(), listing);
-        return new YamlList(codec, versions, list, listing.items());
+        return new YamlList(codec, versions, list, listing.items(), definition.custom());
     }
 
     private ObjectNode partialList(Listing listing) {

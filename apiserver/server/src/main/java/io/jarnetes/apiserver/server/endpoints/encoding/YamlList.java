@@ -15,8 +15,14 @@ import tools.jackson.databind.node.ObjectNode;
  * of the list, so that it is indented and folded as it would be among the others.
  *
  * @param list without items
+ * @param custom whether the items keep their kind and apiVersion
  */
-record YamlList(TreeCodec codec, Versions versions, ObjectNode list, List<StoredObject> items)
+record YamlList(
+        TreeCodec codec,
+        Versions versions,
+        ObjectNode list,
+        List<StoredObject> items,
+        boolean custom)
         implements Body {
 
     private static final String BEFORE = "\nitems:\n";
@@ -29,8 +35,8 @@ record YamlList(TreeCodec codec, Versions versions, ObjectNode list, List<Stored
             out.accept(codec.encode(list, MediaType.YAML));
         }
         for (int i = 0; i < items.size(); i++) {
-            list.putArray("items")
-                    .add(versions.tree(items.get(i)).remove(List.of("kind", "apiVersion")));
+            ObjectNode item = versions.tree(items.get(i));
+            list.putArray("items").add(custom ? item : item.remove(List.of("kind", "apiVersion")));
             byte[] yaml = codec.encode(list, MediaType.YAML);
             String text = new String(yaml, ISO_8859_1);
             int from = i == 0 ? 0 : text.indexOf(BEFORE) + BEFORE.length();
