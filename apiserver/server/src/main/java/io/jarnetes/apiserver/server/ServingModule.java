@@ -27,6 +27,7 @@ import io.jarnetes.apiserver.server.routes.NonResourcePaths;
 import io.jarnetes.apiserver.server.routes.PublicAddress;
 import io.jarnetes.base.GoPlatform;
 import io.jarnetes.base.Supervisor;
+import io.jarnetes.base.log.Log;
 import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.base.metrics.ProcessMetrics;
 import jakarta.inject.Singleton;
@@ -131,8 +132,8 @@ interface ServingModule {
     }
 
     @Provides
-    static WatchHandler watches(ApiServerConfig config, RandomGenerator random) {
-        return new WatchHandler(random, config.requests().minWatchTimeout());
+    static WatchHandler watches(ApiServerConfig config, RandomGenerator random, Log log) {
+        return new WatchHandler(random, config.requests().minWatchTimeout(), log);
     }
 
     @Provides

@@ -12,10 +12,12 @@ import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.storage.ObjectWatch;
 import io.jarnetes.apiserver.server.storage.WatchEvent;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.base.log.Log;
 import io.jarnetes.net.server.ResponseClosedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -39,12 +41,14 @@ public final class WatchHandler {
 
     private final RandomGenerator random;
     private final Duration minTimeout;
+    private final Log log;
 
     /**
      * @param minTimeout the shortest time that a watch lasts whose client sets no time-out; it ends
      *     at random before twice that time. 0 for no end
      */
-    public WatchHandler(RandomGenerator random, Duration minTimeout) {
+    public WatchHandler(RandomGenerator random, Duration minTimeout, Log log) {
+        this.log = log;
         this.random = random;
         this.minTimeout = minTimeout;
     }
@@ -109,8 +113,7 @@ public final class WatchHandler {
                 : System.nanoTime() + minTimeout.toNanos() + random.nextLong(minTimeout.toNanos());
     }
 
-    private static void follow(
-            ObjectWatch stream, WatchFrames frames, ApiResponse response, long deadline)
+    private void follow(ObjectWatch stream, WatchFrames frames, ApiResponse response, long deadline)
             throws InterruptedException {
         long marksAt = deadline - LAST_BOOKMARK_NANOS;
         boolean marked = marksAt - System.nanoTime() <= 0;
@@ -134,18 +137,37 @@ public final class WatchHandler {
         }
     }
 
-    private static void write(List<WatchEvent> burst, WatchFrames frames, ApiResponse response) {
+    private void write(List<WatchEvent> burst, WatchFrames frames, ApiResponse response) {
         for (WatchEvent event : burst) {
-            response.write(
-                    switch (event) {
-                        case WatchEvent.Change change -> frames.change(change);
-                        case WatchEvent.Bookmark mark ->
-                                frames.bookmark(mark.revision(), mark.initialEventsEnd());
-                        case WatchEvent.Failure failure -> frames.error(status(failure.cause()));
-                    });
+            switch (event) {
+                case WatchEvent.Change change -> encode(change, frames).ifPresent(response::write);
+                case WatchEvent.Bookmark mark ->
+                        response.write(frames.bookmark(mark.revision(), mark.initialEventsEnd()));
+                case WatchEvent.Failure failure ->
+                        response.write(frames.error(status(failure.cause())));
+            }
         }
         if (!burst.isEmpty()) {
             response.flush();
+        }
+    }
+
+    /**
+     * Skips an object that has no such form, as when a field was given the wrong type in etcd. If
+     * the watch ended instead, the next one would meet the same object.
+     */
+    private Optional<byte[]> encode(WatchEvent.Change change, WatchFrames frames) {
+        try {
+            return Optional.of(frames.change(change));
+        } catch (RuntimeException e) {
+            // The message may quote a part of a Secret.
+            log.error(
+                    "a watch skips an object that can't be encoded",
+                    "key",
+                    change.object().key(),
+                    "err",
+                    e.getClass().getSimpleName());
+            return Optional.empty();
         }
     }
 

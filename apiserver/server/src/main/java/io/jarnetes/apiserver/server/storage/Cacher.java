@@ -95,6 +95,17 @@ final class Cacher implements EtcdFeed.Sink {
         return lock.get(() -> state == State.READY ? objects.get(key) : null);
     }
 
+    /**
+     * Takes the object from the cache if that has the same revision: decoding is most of the work
+     * of a read, and a copy for each reader most of its memory.
+     */
+    StoredObject decode(EtcdKv.Kv found) {
+        StoredObject cached = peek(found.key());
+        return cached != null && cached.revision() == found.modRevision()
+                ? cached
+                : decoder.decode(found.key(), found.value(), found.modRevision());
+    }
+
     int size() {
         return lock.get(() -> objects.size());
     }

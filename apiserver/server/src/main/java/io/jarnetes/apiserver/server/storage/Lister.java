@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.storage;
 
 import io.jarnetes.apiserver.server.storage.etcd.EtcdKv;
+import io.jarnetes.apiserver.server.storage.etcd.PageSizes;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,8 +19,6 @@ public final class Lister {
 
     /** How many snapshots are kept for continue tokens; they share nearly all of their objects. */
     private static final int KEPT_SNAPSHOTS = 64;
-
-    private static final long PAGE_KEYS = 500;
 
     /**
      * What a list has asked for; the rules are in the API's documentation of resourceVersionMatch.
@@ -39,7 +38,7 @@ public final class Lister {
 
     private final EtcdKv kv;
     private final Cacher cacher;
-    private final ObjectDecoder decoder;
+
     private long compacted;
     private final Map<Long, View> snapshots =
             new LinkedHashMap<>() {
@@ -51,10 +50,9 @@ public final class Lister {
                 }
             };
 
-    Lister(EtcdKv kv, Cacher cacher, ObjectDecoder decoder) {
+    Lister(EtcdKv kv, Cacher cacher) {
         this.kv = kv;
         this.cacher = cacher;
-        this.decoder = decoder;
     }
 
     /**
@@ -165,13 +163,14 @@ public final class Lister {
     private Listing past(Selection selection, String from, long revision, Query query) {
         List<StoredObject> items = new ArrayList<>();
         String at = from;
+        long keys = PageSizes.FIRST_KEYS;
         while (true) {
-            EtcdKv.Page page = readPast(selection, at, revision);
+            EtcdKv.Page page = readPast(selection, at, keys, revision);
             long seen = 0;
             for (EtcdKv.Kv each : page.kvs()) {
                 seen++;
                 at = each.key() + '\0';
-                StoredObject object = decoder.decode(each.key(), each.value(), each.modRevision());
+                StoredObject object = cacher.decode(each);
                 if (!selection.matches(object)) {
                     continue;
                 }
@@ -189,12 +188,13 @@ public final class Lister {
             if (!page.more()) {
                 return listing(items, revision);
             }
+            keys = PageSizes.keysAfter(page.kvs());
         }
     }
 
-    private EtcdKv.Page readPast(Selection selection, String at, long revision) {
+    private EtcdKv.Page readPast(Selection selection, String at, long keys, long revision) {
         try {
-            return kv.range(at, selection.end(), PAGE_KEYS, revision);
+            return kv.range(at, selection.end(), keys, revision);
         } catch (StorageException e) {
             if (e.kind() == StorageException.Kind.TOO_LARGE_REVISION) {
                 throw new StorageException(

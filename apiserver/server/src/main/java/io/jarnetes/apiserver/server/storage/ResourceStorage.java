@@ -45,7 +45,7 @@ public final class ResourceStorage {
         this.transformer = transformer;
         this.leases = leases;
         this.cacher = cachers.create(prefix, this::decode);
-        this.lister = new Lister(kv, cacher, this::decode);
+        this.lister = new Lister(kv, cacher);
         this.firstUse = new AtomicReference<>();
         this.view = null;
     }
@@ -146,16 +146,7 @@ public final class ResourceStorage {
     public @Nullable StoredObject get(String key) {
         used();
         EtcdKv.Kv found = kv.get(key).kv();
-        return found == null ? null : show(newest(found));
-    }
-
-    /**
-     * Takes the object from the cache if that has the same revision: decoding is most of the work
-     * of a read.
-     */
-    private StoredObject newest(EtcdKv.Kv found) {
-        StoredObject cached = cacher.peek(found.key());
-        return cached != null && cached.revision() == found.modRevision() ? cached : decode(found);
+        return found == null ? null : show(cacher.decode(found));
     }
 
     /** The same, but also null for a value that isn't an object. */

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.endpoints;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.server.endpoints.TestApi.Result;
@@ -128,6 +129,20 @@ class ResourceHandlerTest {
         assertThat(watch.nextWrite()).startsWith("{\"type\":\"ADDED\",\"object\":{\"kind\"");
         api.call("DELETE", MAPS + "/b", "");
         assertThat(watch.nextWrite()).startsWith("{\"type\":\"DELETED\"").endsWith("}}\n");
+        watch.close();
+    }
+
+    @Test
+    void aWatchSkipsAnObjectThatHasNoProtobufForm() throws InterruptedException {
+        String odd =
+                "{\"kind\":\"ConfigMap\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"a\"},\"binaryData\":{\"k\":\"?\"}}";
+        etcd.put("/registry/configmaps/default/a", odd.getBytes(UTF_8), 0);
+        create("readable");
+
+        RecordedResponse watch =
+                api.watch(MAPS + "?watch=1", "Accept", "application/vnd.kubernetes.protobuf");
+
+        assertThat(watch.nextWrite()).contains("readable");
         watch.close();
     }
 

@@ -103,7 +103,7 @@ final class TestApi implements AutoCloseable {
                         new ServerSideApply(new BuiltInKinds(schema, codec), codec),
                         admission,
                         new AlwaysAllow(),
-                        new WatchHandler(new Random(42), WatchHandler.MIN_TIMEOUT),
+                        new WatchHandler(new Random(42), WatchHandler.MIN_TIMEOUT, Log.none()),
                         clock);
     }
 
@@ -140,12 +140,12 @@ final class TestApi implements AutoCloseable {
     }
 
     /** Starts a watch on its own thread. */
-    RecordedResponse watch(String pathAndQuery) {
+    RecordedResponse watch(String pathAndQuery, String... headers) {
         RecordedResponse response = new RecordedResponse();
         Thread.ofVirtual()
                 .start(() -> {
                     try {
-                        handler.handle(request("GET", pathAndQuery, ""), response);
+                        handler.handle(request("GET", pathAndQuery, "", headers), response);
                     } catch (Exception e) {
                         throw new IllegalStateException(e);
                     }

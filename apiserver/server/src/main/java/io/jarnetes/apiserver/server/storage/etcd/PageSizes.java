@@ -7,9 +7,9 @@ import java.util.List;
  * object can have a hundred bytes or a million. Large pages need much memory and delay other calls
  * on the connection. Small pages are slow, because etcd counts all remaining keys for each page.
  */
-final class PageSizes {
+public final class PageSizes {
     /** The first page is short, because the size of the objects isn't known yet. */
-    static final long FIRST_KEYS = 100;
+    public static final long FIRST_KEYS = 100;
 
     private static final long MAX_KEYS = 5_000;
     private static final long TARGET_BYTES = 4 << 20;
@@ -17,7 +17,7 @@ final class PageSizes {
     private PageSizes() {}
 
     /** The size of the page after this one, assuming that its objects are about as large. */
-    static long keysAfter(List<EtcdKv.Kv> page) {
+    public static long keysAfter(List<EtcdKv.Kv> page) {
         long bytes = 0;
         for (EtcdKv.Kv kv : page) {
             bytes += kv.key().length() + kv.value().length;
