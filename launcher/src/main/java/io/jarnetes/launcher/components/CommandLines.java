@@ -133,8 +133,6 @@ public final class CommandLines {
         args.add("--initial-cluster-token=jarnetes");
         if (options.temporary()) {
             args.add("--unsafe-no-fsync");
-            args.add("--max-txn-ops=1000000");
-            args.add("--max-request-bytes=1000000000");
         }
         if (!options.insecureEtcd()) {
             args.add("--cert-file=" + file("etcd/server.crt"));
