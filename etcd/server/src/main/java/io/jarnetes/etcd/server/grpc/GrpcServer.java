@@ -6,6 +6,7 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.server.budget.ConnectionShare;
 import io.jarnetes.etcd.server.budget.MemoryBudget;
 import io.jarnetes.etcd.server.exchange.HttpService;
+import io.jarnetes.etcd.server.net.ClientDescriptors;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -42,6 +43,7 @@ public final class GrpcServer {
     private final EventLoopGroup loops;
     private final ServerContext context;
     private final MemoryBudget budget;
+    private final ClientDescriptors descriptors;
     private final List<Channel> listeners = new ArrayList<>();
 
     /** Each future completes once the connection is closed and its calls are cancelled. */
@@ -62,6 +64,7 @@ public final class GrpcServer {
         this.loops = runtime.loops();
         this.context = new ServerContext(new Methods(services), limits, traffic, http, log);
         this.budget = runtime.memory();
+        this.descriptors = runtime.descriptors();
     }
 
     /**
@@ -98,6 +101,12 @@ public final class GrpcServer {
     }
 
     private void accept(Channel channel, @Nullable PortTls tls) {
+        if (!descriptors.admit(channel)) {
+            context.log()
+                    .warn("rejected connection on client endpoint", "error", "too many open files");
+            channel.close();
+            return;
+        }
         Promise<Channel> gone = channel.eventLoop().newPromise();
         connections.put(channel, gone);
         ConnectionShare memory = budget.connect(bytes -> evict(channel, bytes));

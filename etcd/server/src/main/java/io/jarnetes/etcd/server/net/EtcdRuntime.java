@@ -21,13 +21,15 @@ import java.util.concurrent.TimeUnit;
  *     member
  * @param memory what the clients of all members may occupy
  * @param clientWork the way into the background pool for clients' requests
+ * @param descriptors limits the connections of clients
  */
 public record EtcdRuntime(
         EventLoopGroup loops,
         ExecutorService background,
         ExecutorService commits,
         MemoryBudget memory,
-        ClientWork clientWork)
+        ClientWork clientWork,
+        ClientDescriptors descriptors)
         implements AutoCloseable {
     private static final int BACKGROUND_THREADS = 2;
     private static final long IDLE_SECONDS = 10;
@@ -63,7 +65,8 @@ public record EtcdRuntime(
                 background,
                 commits,
                 MemoryBudget.ofHeap(),
-                new ClientWork(background, BACKGROUND_THREADS));
+                new ClientWork(background, BACKGROUND_THREADS),
+                ClientDescriptors.ofProcess());
     }
 
     /** The threads for connections between members. */
