@@ -2,6 +2,7 @@ package io.jarnetes.etcd.server.mixed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
 import io.jarnetes.etcd.server.mixed.cluster.Implementation;
 import io.jarnetes.etcd.server.mixed.cluster.Node;
@@ -10,9 +11,12 @@ import io.jarnetes.etcd.server.mixed.cluster.Upstream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A whole cluster is changed to the other implementation and back, member by member and under load.
@@ -21,49 +25,55 @@ import org.junit.jupiter.api.io.TempDir;
 final class RollingReplacementPeersTest {
     @TempDir private Path dir;
 
-    /** First by removing and adding members, then back on the same directories. */
-    @Test
-    void goMembersAreReplacedAndReturn() {
+    enum Way {
+        MEMBERSHIP,
+        SAME_DIRECTORIES
+    }
+
+    static Stream<Arguments> replacements() {
+        return Sample.of(
+                "replacements",
+                1,
+                Stream.of(
+                        Arguments.of(
+                                Upstream.V3_5_30,
+                                Implementation.GO,
+                                Way.MEMBERSHIP,
+                                Way.SAME_DIRECTORIES),
+                        Arguments.of(
+                                Upstream.V3_6,
+                                Implementation.JAVA,
+                                Way.SAME_DIRECTORIES,
+                                Way.MEMBERSHIP),
+                        Arguments.of(
+                                Upstream.V3_7,
+                                Implementation.JAVA,
+                                Way.SAME_DIRECTORIES,
+                                Way.SAME_DIRECTORIES)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("replacements")
+    void membersAreReplacedAndReturn(Upstream upstream, Implementation first, Way there, Way back) {
+        Implementation other = first == Implementation.GO ? Implementation.JAVA : Implementation.GO;
         Seeds.run(seed -> {
-            try (Cluster cluster = start(Upstream.V3_5_30, Implementation.GO);
+            try (Cluster cluster = start(upstream, first);
                     Load load = new Load(cluster, seed)) {
                 load.awaitProgress();
-                byMembership(cluster, Implementation.JAVA, load);
-                onTheSameDirectories(cluster, Implementation.GO, load);
+                replace(there, cluster, other, load);
+                replace(back, cluster, first, load);
                 load.verify();
                 Agreement.await(cluster);
             }
         });
     }
 
-    /** Both ways on the same directories. */
-    @Test
-    void directoriesOfVersion37AreUsedByBothImplementations() {
-        Seeds.run(seed -> {
-            try (Cluster cluster = start(Upstream.V3_7, Implementation.JAVA);
-                    Load load = new Load(cluster, seed)) {
-                load.awaitProgress();
-                onTheSameDirectories(cluster, Implementation.GO, load);
-                onTheSameDirectories(cluster, Implementation.JAVA, load);
-                load.verify();
-                Agreement.await(cluster);
-            }
-        });
-    }
-
-    /** First on the same directories, then back by removing and adding members. */
-    @Test
-    void ourMembersAreReplacedAndReturn() {
-        Seeds.run(seed -> {
-            try (Cluster cluster = start(Upstream.V3_6, Implementation.JAVA);
-                    Load load = new Load(cluster, seed)) {
-                load.awaitProgress();
-                onTheSameDirectories(cluster, Implementation.GO, load);
-                byMembership(cluster, Implementation.JAVA, load);
-                load.verify();
-                Agreement.await(cluster);
-            }
-        });
+    private static void replace(Way way, Cluster cluster, Implementation by, Load load)
+            throws IOException {
+        switch (way) {
+            case MEMBERSHIP -> byMembership(cluster, by, load);
+            case SAME_DIRECTORIES -> onTheSameDirectories(cluster, by, load);
+        }
     }
 
     private Cluster start(Upstream upstream, Implementation implementation) throws IOException {
