@@ -4,6 +4,7 @@ import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.ApiClient;
+import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.EventRecorder;
 import io.jarnetes.kubeclient.ReconcileLoop;
 import io.jarnetes.kubeclient.Resource;
@@ -37,6 +38,7 @@ public final class ControllerContext implements AutoCloseable {
     private final Log log;
     private final Supervisor supervisor;
     private final List<EventRecorder> recorders = new ArrayList<>();
+    private final List<ServerTime.Following> preparations = new ArrayList<>();
     private final List<ReconcileLoop<?>> loops = new CopyOnWriteArrayList<>();
 
     /**
@@ -148,6 +150,18 @@ public final class ControllerContext implements AutoCloseable {
         }
     }
 
+    /** As {@link ServerTime#beforeAdvance}. Time moves even if the API server is down. */
+    public synchronized void beforeAdvance(Runnable preparation) {
+        preparations.add(
+                time.beforeAdvance(() -> {
+                    try {
+                        preparation.run();
+                    } catch (ApiException | StoppedException e) {
+                        log.error("Failed to catch up before time moves", "err", e.getMessage());
+                    }
+                }));
+    }
+
     public Settings settings() {
         return settings;
     }
@@ -169,6 +183,7 @@ public final class ControllerContext implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        preparations.forEach(ServerTime.Following::close);
         recorders.forEach(EventRecorder::close);
     }
 }

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Deletes pods from nodes whose NoExecute taints they don't tolerate, or only tolerated for a time
@@ -34,6 +35,7 @@ public final class TaintEviction {
     private static final String ACCOUNT = "node-controller";
     private static final String COMPONENT = "taint-eviction-controller";
     private static final int WORKERS = 8;
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
 
     private final Clock clock;
     private final ApiClient client;
@@ -48,7 +50,7 @@ public final class TaintEviction {
      */
     private final Map<String, Tainted> tainted = new ConcurrentHashMap<>();
 
-    private record Tainted(String uid, Instant since) {}
+    private record Tainted(String uid, Instant since, String nodeVersion) {}
 
     private TaintEviction(ControllerContext context) {
         this.clock = context.clock();
@@ -65,6 +67,7 @@ public final class TaintEviction {
                     }
                 }));
         nodes.handle(new NodeHandler());
+        context.beforeAdvance(() -> catchUp(context.manager().withTimeout(CATCH_UP_TIMEOUT)));
     }
 
     public static Controller start(ControllerContext context) {
@@ -94,26 +97,50 @@ public final class TaintEviction {
         }
     }
 
+    /** A test may taint a node and move the time at once, before the informer has the taint. */
+    private void catchUp(ApiClient reader) {
+        for (ObjectNode item : Trees.objects(reader.get(Resource.NODES.path()), "items")) {
+            Node node = new Node(KubeObject.of(item));
+            for (Pod pod : Pod.all(pods.byIndex("node", node.name()))) {
+                if (tolerated(pod, node) != null) {
+                    firstSeen(pod, node);
+                    keyed.add(pod.key());
+                }
+            }
+        }
+    }
+
+    private Instant firstSeen(Pod pod, Node node) {
+        Tainted now = new Tainted(pod.uid(), clock.instant(), node.resourceVersion());
+        return tainted.merge(
+                        pod.key(), now, (first, next) -> first.uid.equals(next.uid) ? first : next)
+                .since;
+    }
+
     private void reconcile(String key) {
         Pod pod = pods.get(key).map(Pod::new).orElse(null);
-        Duration tolerated =
-                pod == null || pod.deleting()
-                        ? null
-                        : nodes.get(pod.nodeName())
-                                .map(node -> tolerated(pod, new Node(node)))
-                                .orElse(null);
-        if (pod == null || tolerated == null) {
+        if (pod == null || pod.deleting()) {
             tainted.remove(key);
             return;
         }
-        Tainted first = tainted.get(key);
-        if (first == null || !first.uid.equals(pod.uid())) {
-            first = new Tainted(pod.uid(), clock.instant());
-            tainted.put(key, first);
+        Tainted known = tainted.get(key);
+        boolean caughtUp = known != null && nodes.reached(known.nodeVersion);
+        Node node = nodes.get(pod.nodeName()).map(Node::new).orElse(null);
+        Duration tolerated = node == null ? null : tolerated(pod, node);
+        if (node == null || tolerated == null) {
+            if (caughtUp) {
+                tainted.remove(key);
+            }
+            return;
         }
-        Duration left = Duration.between(clock.instant(), first.since.plus(tolerated));
+        Instant end = firstSeen(pod, node).plus(tolerated);
+        Duration left = Duration.between(clock.instant(), end);
         if (left.isPositive()) {
             keyed.addAfter(key, left);
+            // Time may have been moved since the delay was computed.
+            if (!clock.instant().isBefore(end)) {
+                keyed.add(key);
+            }
         } else {
             evict(pod);
         }

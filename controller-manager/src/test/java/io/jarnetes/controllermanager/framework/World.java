@@ -62,6 +62,7 @@ public final class World implements AutoCloseable {
 
     private final ManualClock monotonic = new ManualClock(Instant.EPOCH);
     private final ManualClock clock = new ManualClock(START);
+    private final ServerTime time = new ServerTime(clock);
     private final FakeStore store;
     private final FakeApiServer server;
     private final ApiClient client;
@@ -88,7 +89,7 @@ public final class World implements AutoCloseable {
                         client,
                         informers,
                         settings,
-                        new ServerTime(clock),
+                        time,
                         monotonic,
                         Log.none(),
                         new Supervisor(Log.none(), store::failed));
@@ -117,6 +118,11 @@ public final class World implements AutoCloseable {
     public void advance(Duration by) {
         clock.advance(by);
         monotonic.advance(by);
+    }
+
+    /** The time as users move it, which also wakes the queues. */
+    public ServerTime time() {
+        return time;
     }
 
     /** The wall clock, which a test may also set back. */

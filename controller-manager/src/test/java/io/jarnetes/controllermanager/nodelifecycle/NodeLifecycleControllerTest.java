@@ -286,4 +286,18 @@ class NodeLifecycleControllerTest {
                     return world.get(Resource.PODS, "patient").deleting();
                 });
     }
+
+    @Test
+    void timeThatIsMovedRightAfterATaintCounts() {
+        node("a", "True");
+        pod("patient", "a");
+        world.edit(
+                Resource.PODS,
+                "patient",
+                "{spec: {tolerations: [{operator: Exists, tolerationSeconds: 3600}]}}");
+        world.start(TaintEviction::start).caughtUp(Resource.PODS, Resource.NODES);
+        world.edit(Resource.NODES, "a", "{spec: {taints: [{key: k, effect: NoExecute}]}}");
+        world.time().advance(Duration.ofHours(1));
+        world.until("the eviction", () -> world.get(Resource.PODS, "patient").deleting());
+    }
 }

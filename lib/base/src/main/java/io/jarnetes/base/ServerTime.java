@@ -22,6 +22,7 @@ public final class ServerTime {
     private final InstantSource day;
     private final AtomicLong ahead = new AtomicLong();
     private final List<Runnable> followers = new CopyOnWriteArrayList<>();
+    private final List<Runnable> preparations = new CopyOnWriteArrayList<>();
 
     public ServerTime() {
         this(Instant::now);
@@ -64,6 +65,7 @@ public final class ServerTime {
         if (by.isNegative() || by.isZero()) {
             throw new IllegalArgumentException("time only moves forward");
         }
+        preparations.forEach(Runnable::run);
         ahead.addAndGet(by.toNanos());
         followers.forEach(Runnable::run);
     }
@@ -80,7 +82,16 @@ public final class ServerTime {
         return () -> followers.remove(look);
     }
 
-    /** A caller of {@link #follow}, who looks at the clock again when it has moved. */
+    /**
+     * Runs {@code preparation} before each move of the clock, which waits for it. For those who
+     * count from when they see something, and may not have seen it yet.
+     */
+    public Following beforeAdvance(Runnable preparation) {
+        preparations.add(preparation);
+        return () -> preparations.remove(preparation);
+    }
+
+    /** Ends the calls of {@link #follow} or {@link #beforeAdvance} when it is closed. */
     @FunctionalInterface
     public interface Following extends AutoCloseable {
         @Override
