@@ -28,7 +28,8 @@ final class ContainerStatusRules {
             for (int i = 0; i < before.size(); i++) {
                 JsonNode ended = before.path(i).path("state").path("terminated");
                 String name = Trees.text(before.path(i), "name");
-                if (!ended.isObject() || !lives(Checks.named(now.value(), name))) {
+                // An unchanged list has no error: a stored error would excuse the next change.
+                if (!ended.isObject() || !lives(now.value(), name) || before.equals(now.value())) {
                     continue;
                 }
                 JsonNode container = Checks.named(spec.path(kind + "s"), name);
@@ -44,8 +45,12 @@ final class ContainerStatusRules {
         }
     }
 
-    private static boolean lives(JsonNode status) {
-        return status.isObject() && !status.path("state").hasNonNull("terminated");
+    /** Nothing keeps a name from being listed twice. */
+    private static boolean lives(JsonNode statuses, String name) {
+        return statuses.valueStream()
+                .anyMatch(each ->
+                        Trees.text(each, "name").equals(name)
+                                && !each.path("state").hasNonNull("terminated"));
     }
 
     static void validate(Field status, JsonNode spec) {

@@ -59,6 +59,34 @@ class PodRulesTest {
                 .containsExactly("disallowed by cluster policy");
     }
 
+    @Test
+    void aSecondStatusOfTheSameNameRevivesNoContainer() {
+        UpdateRules rules = PodStatusRules::validate;
+        for (List<ObjectNode> change :
+                List.of(
+                        List.of(inStates("terminated"), inStates("terminated", "running")),
+                        List.of(inStates("running", "terminated"), inStates("running")))) {
+            FieldErrors errors = new FieldErrors();
+            rules.onlyNewErrors().validate(change.getLast(), change.getFirst(), errors);
+            assertThat(errors.all())
+                    .extracting(FieldError::detail)
+                    .containsExactly("may not be transitioned to non-terminated state");
+        }
+    }
+
+    private static ObjectNode inStates(String... states) {
+        ObjectNode pod = (ObjectNode) TEMPLATE.deepCopy();
+        pod.withObject("/spec").put("restartPolicy", "Never");
+        for (String state : states) {
+            pod.withArray("/status/containerStatuses")
+                    .addObject()
+                    .put("name", "a")
+                    .putObject("state")
+                    .putObject(state);
+        }
+        return pod;
+    }
+
     private static List<String> errors(JsonNode template, boolean allowPrivileged) {
         FieldErrors errors = new FieldErrors();
         new PodRules(allowPrivileged).validateTemplate(template, "template", errors);
