@@ -1,7 +1,9 @@
 package io.jarnetes.apiserver.server.errors;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the errors in an object. */
@@ -84,5 +86,13 @@ public final class FieldErrors {
 
     public List<FieldError> all() {
         return List.copyOf(errors);
+    }
+
+    /** The errors that an update adds to those of the stored object. */
+    public static List<FieldError> added(List<FieldError> found, List<FieldError> stored) {
+        Set<FieldError> known = new HashSet<>(stored);
+        // It could stand for new errors.
+        known.remove(TOO_MANY);
+        return found.stream().filter(error -> !known.contains(error)).toList();
     }
 }

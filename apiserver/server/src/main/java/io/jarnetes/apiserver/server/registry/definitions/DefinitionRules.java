@@ -6,10 +6,8 @@ import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -43,13 +41,13 @@ public final class DefinitionRules {
                 && !name.equals(Trees.text(spec, "names", "plural") + "." + text(spec, "group"))) {
             errors.invalid("metadata.name", name, "must be spec.names.plural+\".\"+spec.group");
         }
-        Set<FieldError> found = new LinkedHashSet<>(spec(spec, stored, defaults));
+        List<FieldError> found = spec(spec, stored, defaults);
         if (old != null && !found.isEmpty()) {
             // A server with fewer rules may have stored it, and it must still be possible to change
             // it.
-            spec(old.path("spec"), stored, defaults).forEach(found::remove);
+            found = FieldErrors.added(found, spec(old.path("spec"), stored, defaults));
         }
-        found.forEach(errors::add);
+        found.stream().distinct().forEach(errors::add);
         storedVersions(definition, errors);
         ApiApproval.validate(definition, old, errors);
         if (Trees.flag(spec, PRESERVES) && !Trees.flag(old, "spec", PRESERVES)) {

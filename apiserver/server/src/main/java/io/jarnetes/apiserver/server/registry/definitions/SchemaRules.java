@@ -4,9 +4,7 @@ import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 
@@ -58,11 +56,11 @@ record SchemaRules(List<JsonNode> stored, SchemaCheck defaults, FieldErrors erro
         return found.all();
     }
 
-    private Set<FieldError> onlyNew(
+    private List<FieldError> onlyNew(
             List<FieldError> found, Function<JsonNode, List<FieldError>> check) {
-        Set<FieldError> fresh = new LinkedHashSet<>(found);
-        if (!fresh.isEmpty()) {
-            stored.forEach(old -> check.apply(old).forEach(fresh::remove));
+        List<FieldError> fresh = found;
+        for (int i = 0; i < stored.size() && !fresh.isEmpty(); i++) {
+            fresh = FieldErrors.added(fresh, check.apply(stored.get(i)));
         }
         return fresh;
     }

@@ -3,8 +3,7 @@ package io.jarnetes.apiserver.server.registry.generic;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The validation of an update through a resource or one of its subresources. */
@@ -28,14 +27,11 @@ public interface UpdateRules {
             }
             FieldErrors stored = new FieldErrors();
             validate(old, old, stored);
-            Set<FieldError> known = new HashSet<>(stored.all());
-            // It could stand for new errors.
-            known.remove(FieldErrors.TOO_MANY);
-            for (FieldError error : found.all()) {
-                if (!known.contains(error) || error.detail().endsWith(Field.BY_POLICY)) {
-                    errors.add(error);
-                }
-            }
+            List<FieldError> excused =
+                    stored.all().stream()
+                            .filter(error -> !error.detail().endsWith(Field.BY_POLICY))
+                            .toList();
+            FieldErrors.added(found.all(), excused).forEach(errors::add);
         };
     }
 }

@@ -127,4 +127,17 @@ class DefinitionRulesTest {
         added.put("type", "string");
         assertThat(errors(next, old)).isEmpty();
     }
+
+    @Test
+    void aFullListOfStoredFaultsHidesNoNewOne() {
+        ObjectNode old =
+                definition("example.com", "'schema': {'openAPIV3Schema': {'type': 'object'}}");
+        var names = old.withObject("/spec/names").putArray("categories");
+        for (int i = 0; i < 5000; i++) {
+            names.add("_".repeat(50));
+        }
+        ObjectNode next = old.deepCopy();
+        next.withObject("/spec/conversion").put("strategy", "Unknown");
+        assertThat(errors(next, old)).isEqualTo(FieldErrors.TOO_MANY.toString());
+    }
 }
