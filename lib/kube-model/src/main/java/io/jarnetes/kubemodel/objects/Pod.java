@@ -19,6 +19,8 @@ import tools.jackson.databind.JsonNode;
 /** A pod, with the questions that controllers ask about it, answered as upstream answers them. */
 public final class Pod extends KubeObject {
 
+    public static final String MIRROR = "kubernetes.io/config.mirror";
+
     public Pod(KubeObject object) {
         super(object);
     }
@@ -262,5 +264,12 @@ public final class Pod extends KubeObject {
 
     public List<ContainerStatus> ephemeralContainerStatuses() {
         return Trees.all(at("status", "ephemeralContainerStatuses"), ContainerStatus::new);
+    }
+
+    /**
+     * Whether the pod stands for one that a kubelet runs from a file. An empty annotation counts.
+     */
+    public static boolean isMirror(JsonNode pod) {
+        return pod.path("metadata").path("annotations").has(MIRROR);
     }
 }

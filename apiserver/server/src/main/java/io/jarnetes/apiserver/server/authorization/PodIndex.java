@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.informers.Informer;
 import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.objects.Pod;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.HashSet;
@@ -121,8 +122,7 @@ public final class PodIndex implements Informer.Sink {
         for (JsonNode volume : Trees.items(spec, "volumes")) {
             volume(volume, Trees.name(pod), secrets, configMaps, claims);
         }
-        boolean mirror =
-                Trees.at(pod, "metadata", "annotations").has("kubernetes.io/config.mirror");
+        boolean mirror = Pod.isMirror(pod);
         return new Refs(
                 Trees.namespace(pod),
                 Trees.name(pod),

@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.admission.nodes;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.admission.plugins.PodReferences;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.text.GoQuote;
 import tools.jackson.databind.JsonNode;
 
@@ -47,9 +48,9 @@ final class NodePods {
     private static void mirror(NodeRequest request) {
         JsonNode pod = request.object();
         request.require(
-                PodReferences.isMirror(pod),
+                Pod.isMirror(pod),
                 "pod does not have %s annotation, node %s can only create mirror pods"
-                        .formatted(GoQuote.of(PodReferences.MIRROR), GoQuote.of(request.node())));
+                        .formatted(GoQuote.of(Pod.MIRROR), GoQuote.of(request.node())));
         request.requireOfNode(request.owns(pod), "can only create" + OWN);
         owner(request, Trees.at(pod, "metadata", "ownerReferences"));
         String named = PodReferences.first(pod.path("spec")).orElse("");

@@ -13,8 +13,6 @@ import tools.jackson.databind.JsonNode;
  */
 public final class PodReferences {
 
-    public static final String MIRROR = "kubernetes.io/config.mirror";
-
     /** The fields of a spec that list containers. */
     public static final List<String> CONTAINERS =
             List.of("initContainers", "containers", "ephemeralContainers");
@@ -50,11 +48,6 @@ public final class PodReferences {
                     "podcertificates");
 
     private PodReferences() {}
-
-    /** Whether the pod has the annotation of a mirror pod, even with an empty value. */
-    public static boolean isMirror(JsonNode pod) {
-        return Trees.at(pod, "metadata", "annotations").has(MIRROR);
-    }
 
     /** Why nobody may create this mirror pod; empty if it is allowed. */
     static Optional<String> refusedToMirrors(JsonNode spec) {

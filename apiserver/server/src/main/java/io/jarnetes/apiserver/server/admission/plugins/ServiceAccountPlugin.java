@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.text.GoStrconv;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +61,7 @@ final class ServiceAccountPlugin implements AdmissionPlugin {
         if (!createsPod(attributes) || pod == null) {
             return;
         }
-        if (PodReferences.isMirror(pod)) {
+        if (Pod.isMirror(pod)) {
             validate(attributes);
             return;
         }
@@ -89,7 +90,7 @@ final class ServiceAccountPlugin implements AdmissionPlugin {
             return;
         }
         JsonNode spec = pod.path("spec");
-        if (!debugs && PodReferences.isMirror(pod)) {
+        if (!debugs && Pod.isMirror(pod)) {
             refuse(attributes, PodReferences.refusedToMirrors(spec));
             return;
         }

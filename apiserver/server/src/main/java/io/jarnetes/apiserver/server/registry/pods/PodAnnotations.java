@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.registry.pods;
 import io.jarnetes.apiserver.server.registry.validation.EmbeddedJson;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.PathRules;
+import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.text.GoQuote;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -11,7 +12,6 @@ import tools.jackson.databind.JsonNode;
 /** Annotations of pods that the kubelet or a controller acts on. */
 final class PodAnnotations {
 
-    private static final String MIRROR = "kubernetes.io/config.mirror";
     private static final String TOLERATIONS = "scheduler.alpha.kubernetes.io/tolerations";
     private static final String DELETION_COST = "controller.kubernetes.io/pod-deletion-cost";
     static final String POD_SECCOMP = "seccomp.security.alpha.kubernetes.io/pod";
@@ -20,18 +20,13 @@ final class PodAnnotations {
 
     private PodAnnotations() {}
 
-    /** Whether the pod stands for one that a kubelet runs from a file. */
-    static boolean isMirror(JsonNode pod) {
-        return pod.path("metadata").path("annotations").has(MIRROR);
-    }
-
     static void validate(Field annotations, Field spec) {
         if (annotations.empty()) {
             return;
         }
-        if (annotations.key(MIRROR).set() && spec.at("nodeName").empty()) {
+        if (annotations.key(Pod.MIRROR).set() && spec.at("nodeName").empty()) {
             annotations
-                    .key(MIRROR)
+                    .key(Pod.MIRROR)
                     .invalid("must set spec.nodeName if mirror pod annotation is set");
         }
         Field tolerations = EmbeddedJson.annotation(annotations, TOLERATIONS, "[]core.Toleration");
@@ -155,7 +150,7 @@ final class PodAnnotations {
     private static void refuse(Field annotations, String key, String change) {
         if (key.startsWith(AppArmor.PREFIX)) {
             annotations.key(key).forbidden("may not " + change + " AppArmor annotations");
-        } else if (key.equals(MIRROR)) {
+        } else if (key.equals(Pod.MIRROR)) {
             annotations.key(key).forbidden("may not " + change + " mirror pod annotation");
         }
     }

@@ -5,6 +5,7 @@ import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.objects.Pod;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -123,7 +124,7 @@ public final class PodRules {
                         pod == null ? null : Trees.name(pod),
                         path + ".volumes",
                         errors);
-        PodClaims.ofPod(field.at("resourceClaims"), pod != null && PodAnnotations.isMirror(pod));
+        PodClaims.ofPod(field.at("resourceClaims"), pod != null && Pod.isMirror(pod));
         new ContainerRules(spec, volumes, allowPrivileged, errors).validate(path);
         ResourceRules.ofPod(spec, path, errors);
         hostNetwork(spec, path, pod != null, errors);

@@ -9,6 +9,7 @@ import io.jarnetes.apiserver.server.registry.generic.GenericStore;
 import io.jarnetes.apiserver.server.registry.generic.StatusStore;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.objects.Pod;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -30,7 +31,7 @@ public final class PodSubresources {
                 pods,
                 "ephemeralcontainers",
                 (context, pod, old) -> {
-                    if (PodAnnotations.isMirror(old)) {
+                    if (Pod.isMirror(old)) {
                         throw refused(old, "static pods do not support ephemeral containers");
                     }
                     ObjectNode mine = Trees.child(pod, "spec");
@@ -52,7 +53,7 @@ public final class PodSubresources {
     }
 
     private static void restrictResize(RequestContext context, ObjectNode pod, ObjectNode old) {
-        if (PodAnnotations.isMirror(old)) {
+        if (Pod.isMirror(old)) {
             throw refused(old, "static pods cannot be resized");
         }
         if (Trees.text(old, "spec", "os", "name").equals("windows")) {
