@@ -1,7 +1,8 @@
 package io.jarnetes.apiserver.server.formats;
 
-import io.jarnetes.text.regexp.GoRegexp;
-import io.jarnetes.text.regexp.RegexpException;
+import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.regexp.GoRegexp;
+import io.jarnetes.apiserver.server.regexp.RegexpException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +28,12 @@ public final class SchemaPattern {
     }
 
     public boolean occursIn(String text) {
-        return regexp != null && regexp.occursIn(text);
+        try {
+            return regexp != null && regexp.occursIn(text);
+        } catch (RegexpException e) {
+            // "No match" would let the value pass a schema's "not".
+            throw ApiException.badRequest(e.getMessage() + ": " + shown);
+        }
     }
 
     /** What upstream's message has after "should match". */

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.http;
 
-import io.jarnetes.text.regexp.GoRegexp;
+import io.jarnetes.apiserver.server.regexp.GoRegexp;
 import java.util.List;
 
 /**

@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.options;
 
+import io.jarnetes.apiserver.server.regexp.GoRegexp;
+import io.jarnetes.apiserver.server.regexp.RegexpException;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
-import io.jarnetes.text.regexp.GoRegexp;
-import io.jarnetes.text.regexp.RegexpException;
 import java.time.Duration;
 import java.util.List;
 

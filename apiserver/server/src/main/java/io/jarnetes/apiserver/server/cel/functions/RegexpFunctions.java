@@ -6,16 +6,21 @@ import static io.jarnetes.apiserver.server.cel.functions.Library.STRINGS;
 
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import io.jarnetes.apiserver.server.cel.values.Sizes;
-import io.jarnetes.text.regexp.GoRegexp;
-import io.jarnetes.text.regexp.RegexpException;
+import io.jarnetes.apiserver.server.regexp.GoRegexp;
+import io.jarnetes.apiserver.server.regexp.RegexpException;
 import java.util.List;
+import java.util.function.Function;
 
 /** Searching with regular expressions. */
 final class RegexpFunctions {
     private RegexpFunctions() {}
 
     static void addTo(Library library) {
-        library.body("matches", a -> compile(a[1], "").occursIn((String) a[0]), STRING, STRING)
+        library.body(
+                        "matches",
+                        a -> search(a[1], "", r -> r.occursIn((String) a[0])),
+                        STRING,
+                        STRING)
                 .member(
                         "find",
                         "string_find_string",
@@ -40,10 +45,10 @@ final class RegexpFunctions {
                         INT);
     }
 
-    private static GoRegexp compile(Object expression, String errorPrefix)
+    private static <T> T search(Object expression, String errorPrefix, Function<GoRegexp, T> how)
             throws EvaluationException {
         try {
-            return GoRegexp.compile((String) expression);
+            return how.apply(GoRegexp.compile((String) expression));
         } catch (RegexpException e) {
             throw new EvaluationException(errorPrefix + e.getMessage());
         }
@@ -52,7 +57,10 @@ final class RegexpFunctions {
     private static List<String> findAll(Object[] arguments, long limit) throws EvaluationException {
         long most = limit < 0 || limit > Sizes.MAX_ELEMENTS ? Sizes.MAX_ELEMENTS + 1 : limit;
         List<String> found =
-                compile(arguments[1], "Illegal regex: ").findAll((String) arguments[0], most);
+                search(
+                        arguments[1],
+                        "Illegal regex: ",
+                        r -> r.findAll((String) arguments[0], most));
         Sizes.checkElements(found.size());
         return found;
     }

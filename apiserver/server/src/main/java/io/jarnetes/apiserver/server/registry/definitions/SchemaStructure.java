@@ -8,9 +8,9 @@ import static io.jarnetes.apiserver.server.registry.definitions.Keywords.has;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.regexp.GoRegexp;
+import io.jarnetes.apiserver.server.regexp.RegexpException;
 import io.jarnetes.kubemodel.Trees;
-import io.jarnetes.text.regexp.GoRegexp;
-import io.jarnetes.text.regexp.RegexpException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
