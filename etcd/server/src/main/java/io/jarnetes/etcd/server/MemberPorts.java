@@ -74,9 +74,11 @@ final class MemberPorts implements AutoCloseable {
                         ? null
                         : new ClientHosts(new SystemResolver(), Thread.ofVirtual()::start);
         for (URI url : config.urls().listenPeer()) {
-            boolean secure = "https".equals(url.getScheme());
-            server.listen(Sockets.address(url), secure ? tls.peers() : null, hosts);
-            log.info("serving peer traffic", "address", url.getAuthority());
+            server.listen(
+                    Sockets.listenAddress(runtime.peerLoops().group(), url),
+                    Sockets.isSecure(url) ? tls.peers() : null,
+                    hosts);
+            log.info("serving peer traffic", "address", Sockets.text(url));
         }
     }
 
@@ -92,7 +94,7 @@ final class MemberPorts implements AutoCloseable {
             listen(same, http);
         }
         for (List<URI> same : byAddress(config.urls().listenClient())) {
-            port.listen(Sockets.clientAddress(runtime.loops(), same.getFirst()), tls(same));
+            port.listen(Sockets.listenAddress(runtime.loops(), same.getFirst()), tls(same));
         }
         for (URI url : config.urls().listenClient()) {
             boolean secure = Sockets.isSecure(url);
@@ -102,7 +104,7 @@ final class MemberPorts implements AutoCloseable {
                             ? "serving client traffic securely"
                             : "serving client traffic insecurely; this is strongly discouraged!",
                     "address",
-                    Sockets.isUnix(url) ? Sockets.path(url).toString() : url.getAuthority());
+                    Sockets.text(url));
         }
     }
 
@@ -126,7 +128,7 @@ final class MemberPorts implements AutoCloseable {
         closeLater(
                 new HttpListener(
                         runtime,
-                        Sockets.clientAddress(runtime.loops(), sameAddress.getFirst()),
+                        Sockets.listenAddress(runtime.loops(), sameAddress.getFirst()),
                         tls(sameAddress),
                         http,
                         config.options().reusePort(),

@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.boot;
 
+import io.jarnetes.etcd.server.net.Sockets;
 import io.jarnetes.net.Urls;
 import java.net.InetAddress;
 import java.net.URI;
@@ -52,6 +53,10 @@ final class PeerUrls {
         try {
             for (String url : urls) {
                 URI uri = URI.create(url);
+                if (Sockets.isUnix(uri)) {
+                    found.add(url);
+                    continue;
+                }
                 String address = InetAddress.getByName(Urls.host(uri)).getHostAddress();
                 found.add(uri.getScheme() + "://" + address + ":" + Urls.port(uri));
             }

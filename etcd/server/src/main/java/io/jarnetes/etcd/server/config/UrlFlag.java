@@ -70,28 +70,15 @@ public final class UrlFlag {
      */
     public static void requireAddresses(List<URI> urls) {
         for (URI url : urls) {
+            if (Sockets.isUnix(url)) {
+                continue;
+            }
             String host = Urls.host(url);
-            if (!Sockets.isUnix(url)
-                    && !host.equals("localhost")
+            if (!host.equals("localhost")
                     && NetUtil.createByteArrayFromIpAddressString(host) == null) {
                 throw new BootException("expected IP in URL for binding (" + url + ")");
             }
         }
-    }
-
-    /**
-     * @throws BootException for a Unix domain socket, which members don't use for connections to
-     *     each other
-     */
-    public static List<URI> requireNetwork(String flag, List<URI> urls) {
-        for (URI url : urls) {
-            if (Sockets.isUnix(url)) {
-                throw new BootException(
-                        "--%s=%s is not supported yet by Jarnetes: use http or https for peers"
-                                .formatted(flag, url));
-            }
-        }
-        return urls;
     }
 
     /**

@@ -42,10 +42,10 @@ final class SnapshotTransfer {
         Backend.Snapshot database = stores.backend().snapshot();
         Message merged = message.toBuilder().snapshot(snapshot).build();
         log.info(
-                "sending database snapshot",
-                "snapshot-index",
-                snapshot.metadata().index(),
-                "remote-peer-id",
+                "sending merged snapshot",
+                "from",
+                Ids.hex(message.from()),
+                "to",
                 Ids.hex(message.to()),
                 "bytes",
                 database.size());

@@ -4,6 +4,7 @@ import io.jarnetes.base.Load;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.net.Urls;
 import io.jarnetes.net.dial.ChannelDialer;
+import io.jarnetes.net.dial.UnixDialer;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
@@ -11,8 +12,10 @@ import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,22 +44,21 @@ public final class PeerDialer {
     }
 
     /**
-     * Connects, with TLS for {@code https}, and adds an HTTP/1.1 client codec and the handler to
-     * the connection.
+     * Connects, with TLS for {@code https} and {@code unixs}, and adds an HTTP/1.1 client codec and
+     * the handler to the connection.
      *
+     * @param url a {@link Sockets#base}, with any path
      * @return the channel when it is ready for a request; fails with the reason if there is none
      */
     public CompletableFuture<Channel> dial(URI url, ChannelHandler handler) {
         CompletableFuture<Channel> result = new CompletableFuture<>();
         try {
-            SslContext context = Urls.isHttps(url) ? tls.get() : null;
-            if (Urls.isHttps(url) && context == null) {
+            SslContext context = Sockets.isSecure(url) ? tls.get() : null;
+            if (Sockets.isSecure(url) && context == null) {
                 throw new IllegalArgumentException("no TLS is configured for " + url);
             }
-            new ChannelDialer(nextLoop(), Duration.ofMillis(READ_TIMEOUT_MILLIS), loops.blocking())
-                    .dial(
-                            Urls.host(url),
-                            Urls.portOrDefault(url),
+            connect(
+                            url,
                             channel -> {
                                 build(channel, context, url, handler);
                                 connected(channel, context, result);
@@ -72,11 +74,44 @@ public final class PeerDialer {
         return result;
     }
 
+    private CompletableFuture<Channel> connect(URI url, Consumer<Channel> setUp) {
+        EventLoop loop = nextLoop();
+        if (!Sockets.isUnix(url)) {
+            return new ChannelDialer(loop, Duration.ofMillis(READ_TIMEOUT_MILLIS), loops.blocking())
+                    .dial(Urls.host(url), Urls.portOrDefault(url), setUp);
+        }
+        CompletableFuture<Channel> open = new CompletableFuture<>();
+        // As with TCP, only a connected channel is set up, before it reads anything.
+        CompletableFuture<Channel> ready =
+                open.thenApply(channel -> {
+                    setUp.accept(channel);
+                    return channel;
+                });
+        Path file = Path.of(url.getAuthority());
+        loop.execute(() ->
+                UnixDialer.dial(loop, file, channel -> {})
+                        .whenComplete((channel, failure) -> {
+                            if (failure == null) {
+                                open.complete(channel);
+                            } else {
+                                ready.completeExceptionally(failure);
+                            }
+                        }));
+        return ready;
+    }
+
+    /** The name that the peer's certificate must have. A file's path names no host. */
+    private static String serverName(URI url) {
+        return Sockets.isUnix(url) && url.getAuthority().contains("/")
+                ? "localhost"
+                : Urls.host(url);
+    }
+
     private static void build(
             Channel channel, @Nullable SslContext context, URI url, ChannelHandler handler) {
         if (context != null) {
             SslHandler ssl =
-                    context.newHandler(channel.alloc(), Urls.host(url), Urls.portOrDefault(url));
+                    context.newHandler(channel.alloc(), serverName(url), Urls.portOrDefault(url));
             // A handshake that is given up and repeated only adds to an overload.
             ssl.setHandshakeTimeoutMillis(Load.stretch(HANDSHAKE_TIMEOUT).toMillis());
             channel.pipeline().addLast(ssl);

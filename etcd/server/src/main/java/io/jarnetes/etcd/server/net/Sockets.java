@@ -7,12 +7,14 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 
-/** Turns listen URLs into TCP addresses or Unix domain sockets. */
+/** Turns URLs into TCP addresses or Unix domain sockets. */
 public final class Sockets {
     private Sockets() {}
 
@@ -27,12 +29,12 @@ public final class Sockets {
     }
 
     /**
-     * The address for clients: an IP address, or a socket file. Replaces a file that a killed
+     * The address to listen on: an IP address, or a socket file. Replaces a file that a killed
      * member has left behind.
      *
      * @throws IOException if the file can't be replaced
      */
-    public static SocketAddress clientAddress(EventLoopGroup loops, URI url) throws IOException {
+    public static SocketAddress listenAddress(EventLoopGroup loops, URI url) throws IOException {
         if (!isUnix(url)) {
             return address(url);
         }
@@ -50,6 +52,23 @@ public final class Sockets {
     public static Path path(URI url) {
         String authority = url.getRawAuthority() == null ? "" : url.getRawAuthority();
         return Path.of(authority + url.getPath());
+    }
+
+    /**
+     * A peer's URL in a form to which a request's path can be added: the whole name of a socket
+     * file becomes the authority.
+     */
+    public static URI base(URI url) {
+        if (!isUnix(url) || url.isOpaque() || url.getRawPath().isEmpty()) {
+            return url;
+        }
+        String file = URLEncoder.encode(path(url).toString(), StandardCharsets.UTF_8);
+        return URI.create(url.getScheme() + "://" + file.replace("+", "%20"));
+    }
+
+    /** How logs name the address of a listen URL. */
+    public static String text(URI url) {
+        return isUnix(url) ? path(url).toString() : url.getAuthority();
     }
 
     /** The address of a listen URL. Like upstream, allows IP addresses and localhost. */

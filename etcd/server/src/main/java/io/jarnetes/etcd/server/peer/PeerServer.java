@@ -77,15 +77,15 @@ public final class PeerServer implements AutoCloseable {
      * @return the address with the actual port
      * @throws IOException if it can't listen on the address
      */
-    public InetSocketAddress listen(
-            InetSocketAddress address,
-            @Nullable Supplier<SslContext> tls,
-            @Nullable ClientHosts hosts)
+    public SocketAddress listen(
+            SocketAddress address, @Nullable Supplier<SslContext> tls, @Nullable ClientHosts hosts)
             throws IOException {
         PeerLoops loops = transport.context().loops();
         var bound =
                 NettyTransport.listener(loops.group(), address, reusePort)
-                        .childOption(ChannelOption.TCP_NODELAY, true)
+                        .childOption(
+                                ChannelOption.TCP_NODELAY,
+                                address instanceof InetSocketAddress ? true : null)
                         .childHandler(
                                 new ChannelInitializer<Channel>() {
                                     @Override
@@ -96,16 +96,15 @@ public final class PeerServer implements AutoCloseable {
                         .bind()
                         .awaitUninterruptibly();
         if (!bound.isSuccess()) {
+            String where =
+                    address instanceof InetSocketAddress ip
+                            ? "tcp " + NetUtil.toSocketAddressString(ip)
+                            : "unix " + address;
             throw new IOException(
-                    "listen tcp "
-                            + NetUtil.toSocketAddressString(address)
-                            + ": "
-                            + Failures.text(bound.cause()),
-                    bound.cause());
+                    "listen " + where + ": " + Failures.text(bound.cause()), bound.cause());
         }
         channels.add(bound.channel());
-        SocketAddress local = bound.channel().localAddress();
-        return (InetSocketAddress) local;
+        return bound.channel().localAddress();
     }
 
     void accept(Channel channel, @Nullable Supplier<SslContext> tls, @Nullable ClientHosts hosts) {

@@ -3,6 +3,7 @@ package io.jarnetes.etcd.server.peer;
 import io.jarnetes.etcd.raft.message.Message;
 import io.jarnetes.etcd.server.net.PeerDialer;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
+import io.jarnetes.etcd.server.net.Sockets;
 import io.jarnetes.etcd.server.peer.protocol.MessageCodec;
 import io.jarnetes.etcd.server.peer.protocol.PeerConfig;
 import io.jarnetes.etcd.server.peer.protocol.PeerHeaders;
@@ -119,7 +120,7 @@ final class Pipeline {
                         inFlight--;
                         if (failure == null) {
                             restNanos = 0;
-                        } else if ("https".equals(base.getScheme())
+                        } else if (Sockets.isSecure(base)
                                 && !(failure instanceof ConnectException)) {
                             rest();
                         }

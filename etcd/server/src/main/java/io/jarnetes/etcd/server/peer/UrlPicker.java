@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.peer;
 
+import io.jarnetes.etcd.server.net.Sockets;
 import java.net.URI;
 import java.util.List;
 
@@ -16,7 +17,7 @@ final class UrlPicker {
         if (urls.isEmpty()) {
             throw new IllegalArgumentException("a peer without URLs");
         }
-        return List.copyOf(urls);
+        return urls.stream().map(Sockets::base).toList();
     }
 
     synchronized void update(List<URI> newUrls) {

@@ -97,9 +97,8 @@ final class ConfigFromFlags {
     }
 
     private EtcdConfig.Urls urls() {
-        List<URI> advertisePeer =
-                UrlFlag.requireNetwork(f.advertisePeer.name(), advertised(f.advertisePeer));
-        List<URI> listenPeer = UrlFlag.requireNetwork(f.listenPeer.name(), listened(f.listenPeer));
+        List<URI> advertisePeer = advertised(f.advertisePeer);
+        List<URI> listenPeer = listened(f.listenPeer);
         List<URI> listenClient = listened(f.listenClient);
         if (!f.fromFile && f.listenClient.changed() && !f.advertiseClient.changed()) {
             throw new BootException(

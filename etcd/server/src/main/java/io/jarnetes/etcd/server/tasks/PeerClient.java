@@ -5,6 +5,7 @@ import io.jarnetes.etcd.server.apply.ServerError;
 import io.jarnetes.etcd.server.boot.RemoteCluster;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
+import io.jarnetes.etcd.server.net.Sockets;
 import io.jarnetes.etcd.server.peer.PeerErrors;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.membership.MemberJson;
@@ -46,7 +47,7 @@ public final class PeerClient implements RemoteCluster {
     }
 
     CompletableFuture<PeerHttpClient.Response> get(String url, String path) {
-        return http.request("GET", URI.create(url + path), Map.of(), new byte[0], TIMEOUT_MILLIS);
+        return http.request("GET", at(url, path), Map.of(), new byte[0], TIMEOUT_MILLIS);
     }
 
     /**
@@ -74,13 +75,7 @@ public final class PeerClient implements RemoteCluster {
             Member member, String path, Map<String, String> headers) {
         return atAnyUrl(
                 member,
-                url ->
-                        http.request(
-                                "POST",
-                                URI.create(url + path),
-                                headers,
-                                new byte[0],
-                                TIMEOUT_MILLIS));
+                url -> http.request("POST", at(url, path), headers, new byte[0], TIMEOUT_MILLIS));
     }
 
     /**
@@ -91,7 +86,7 @@ public final class PeerClient implements RemoteCluster {
         return atAnyUrl(
                 leader,
                 url -> {
-                    URI target = URI.create(url + path);
+                    URI target = at(url, path);
                     return lanes.computeIfAbsent(url, u -> new RequestLane())
                             .send(() -> http.postRepeatable(target, body, TIMEOUT_MILLIS));
                 });
@@ -143,7 +138,7 @@ public final class PeerClient implements RemoteCluster {
                         url ->
                                 http.request(
                                         "GET",
-                                        URI.create(url + "/members/hashkv"),
+                                        at(url, "/members/hashkv"),
                                         headers,
                                         body,
                                         TIMEOUT_MILLIS))
@@ -190,7 +185,7 @@ public final class PeerClient implements RemoteCluster {
             all.add(
                     http.request(
                                     "GET",
-                                    URI.create(url + "/members"),
+                                    at(url, "/members"),
                                     Map.of(),
                                     new byte[0],
                                     JOIN_TIMEOUT_MILLIS)
@@ -262,5 +257,9 @@ public final class PeerClient implements RemoteCluster {
             Thread.currentThread().interrupt();
             return null;
         }
+    }
+
+    private static URI at(String peerUrl, String path) {
+        return URI.create(Sockets.base(URI.create(peerUrl)) + path);
     }
 }

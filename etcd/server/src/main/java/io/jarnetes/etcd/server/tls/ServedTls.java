@@ -45,7 +45,7 @@ public record ServedTls(
                     url,
                     forPeers,
                     "cannot listen on TLS for "
-                            + url.getAuthority()
+                            + Sockets.text(url)
                             + ": KeyFile and CertFile are not presented (--peer-cert-file,"
                             + " --peer-key-file)");
         }

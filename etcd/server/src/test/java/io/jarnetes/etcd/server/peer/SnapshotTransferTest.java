@@ -55,7 +55,9 @@ final class SnapshotTransferTest {
         sender = transport(SENDER, senderRaft);
         receiver = transport(RECEIVER, receiverRaft);
         server = new PeerServer(receiver, index -> sink.begin(index), Map.of());
-        InetSocketAddress bound = server.listen(new InetSocketAddress("127.0.0.1", 0), null, null);
+        var bound =
+                (InetSocketAddress)
+                        server.listen(new InetSocketAddress("127.0.0.1", 0), null, null);
         url = URI.create("http://localhost:" + bound.getPort());
     }
 

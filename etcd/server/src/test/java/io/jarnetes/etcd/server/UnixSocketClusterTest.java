@@ -1,0 +1,52 @@
+package io.jarnetes.etcd.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.jarnetes.base.Eventually;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Members that reach each other through socket files. */
+class UnixSocketClusterTest {
+    @TempDir Path dir;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"unix", "unixs"})
+    void twoMembersFormACluster(String scheme) throws IOException {
+        var ca = TestPki.authority("ca");
+        TestPki.bundle(dir.resolve("ca"), ca);
+        TestPki.identity(ca, dir.resolve("cert"), dir.resolve("key"), "localhost");
+        String folder = scheme + "://" + dir + "/";
+        try (var a = start(folder, "a");
+                var b = start(folder, "b")) {
+            a.awaitReady();
+            b.awaitReady();
+            // The leader has to ask for the other's version, outside of raft's streams.
+            Eventually.until(
+                    "the cluster's version",
+                    () -> (a.log() + b.log()).contains("\"cluster-version\":\"3.6\""));
+            assertThat(a.log()).contains("established TCP streaming connection");
+            assertThat(dir.resolve("a")).exists();
+        }
+    }
+
+    private RunningProgram start(String folder, String name) throws IOException {
+        var free = RunningProgram.Place.free(dir.resolve("of-" + name));
+        var place =
+                new RunningProgram.Place(
+                        free.client(), URI.create(folder + name), free.other(), free.data());
+        return RunningProgram.start(
+                Map.of(),
+                place.flags(
+                        "--name=" + name,
+                        "--initial-cluster=a=%sa,b=%sb".formatted(folder, folder),
+                        "--peer-cert-file=" + dir.resolve("cert"),
+                        "--peer-key-file=" + dir.resolve("key"),
+                        "--peer-trusted-ca-file=" + dir.resolve("ca")));
+    }
+}
