@@ -65,6 +65,7 @@ final class Peer {
 
     void attach(StreamType type, Channel channel) {
         (type == StreamType.MSG_APP_V2 ? appends : others).attach(channel);
+        (type == StreamType.MSG_APP_V2 ? appendReader : otherReader).peerCalled();
     }
 
     void sendSnapshot(SnapshotMessage snapshot) {

@@ -23,25 +23,21 @@ import io.netty.handler.timeout.ReadTimeoutHandler;
 import io.netty.util.ReferenceCountUtil;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Opens one stream from a peer and reads it. After a failure it reconnects, soon at first and then
- * less often.
+ * less often: see {@link Redial}.
  */
 final class StreamReader {
-    private static final long FIRST_RETRY_MILLIS = 20;
-    private static final long LAST_RETRY_MILLIS = 1000;
-
     private final PeerContext context;
     private final long peer;
     private final StreamType type;
     private final UrlPicker urls;
     private final PeerStatus status;
     private final EventLoop loop;
-    private long retryMillis = FIRST_RETRY_MILLIS;
+    private final Redial redial;
     private volatile boolean stopped;
     private volatile @Nullable Channel channel;
 
@@ -53,6 +49,7 @@ final class StreamReader {
         this.urls = urls;
         this.status = status;
         this.loop = context.dialer().nextLoop();
+        this.redial = new Redial(loop, context.supervisor().vital(this::dial));
     }
 
     void start() {
@@ -74,6 +71,10 @@ final class StreamReader {
         if (open != null) {
             open.close();
         }
+    }
+
+    void peerCalled() {
+        redial.peerCalled();
     }
 
     private void dial() {
@@ -98,20 +99,7 @@ final class StreamReader {
     private void failed(URI base, String reason) {
         urls.unreachable(base);
         status.deactivate("dial", type.toString(), reason);
-        again();
-    }
-
-    private void again() {
-        if (stopped) {
-            return;
-        }
-        long wait = retryMillis;
-        retryMillis = Math.min(2 * retryMillis, LAST_RETRY_MILLIS);
-        try {
-            loop.schedule(context.supervisor().vital(this::dial), wait, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            stopped = true; // the event loops are closed, so the member has stopped
-        }
+        redial.unanswered(reason);
     }
 
     private FullHttpRequest request(URI base) {
@@ -250,7 +238,7 @@ final class StreamReader {
             }
             established = true;
             status.version(head.headers().get(PeerHeaders.SERVER_VERSION, ""));
-            retryMillis = FIRST_RETRY_MILLIS;
+            redial.succeeded();
             status.activate();
             log("established TCP streaming connection with remote peer");
         }
@@ -352,7 +340,11 @@ final class StreamReader {
                 context.raft().peerDisconnected(peer);
             }
             status.deactivate(established ? "read" : "dial", type.toString(), reason);
-            again();
+            if (established || refusedStatus != 0) {
+                redial.soon();
+            } else {
+                redial.unanswered(reason);
+            }
         }
 
         private void log(String message) {

@@ -27,6 +27,9 @@ import org.junit.jupiter.api.Test;
 
 /** A peer that accepts connections but refuses every TLS handshake. */
 class RefusedHandshakesTest {
+    /** A fatal TLS alert. */
+    private static final byte[] HANDSHAKE_FAILURE = {21, 3, 3, 0, 2, 2, 40};
+
     private final EventLoopGroup group =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final Semaphore refused = new Semaphore(0);
@@ -86,7 +89,10 @@ class RefusedHandshakesTest {
     private void refuse() {
         try {
             while (true) {
-                peer.accept().close();
+                try (var socket = peer.accept()) {
+                    socket.getOutputStream().write(HANDSHAKE_FAILURE);
+                    socket.getInputStream().readAllBytes();
+                }
                 refused.release();
             }
         } catch (IOException e) {
