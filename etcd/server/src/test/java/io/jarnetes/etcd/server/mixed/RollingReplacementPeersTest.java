@@ -2,7 +2,6 @@ package io.jarnetes.etcd.server.mixed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
 import io.jarnetes.etcd.server.mixed.cluster.Implementation;
 import io.jarnetes.etcd.server.mixed.cluster.Node;
@@ -31,25 +30,16 @@ final class RollingReplacementPeersTest {
     }
 
     static Stream<Arguments> replacements() {
-        return Sample.of(
-                "replacements",
-                1,
-                Stream.of(
-                        Arguments.of(
-                                Upstream.V3_5_30,
-                                Implementation.GO,
-                                Way.MEMBERSHIP,
-                                Way.SAME_DIRECTORIES),
-                        Arguments.of(
-                                Upstream.V3_6,
-                                Implementation.JAVA,
-                                Way.SAME_DIRECTORIES,
-                                Way.MEMBERSHIP),
-                        Arguments.of(
-                                Upstream.V3_7,
-                                Implementation.JAVA,
-                                Way.SAME_DIRECTORIES,
-                                Way.SAME_DIRECTORIES)));
+        return Stream.of(
+                Arguments.of(
+                        Upstream.V3_5_30, Implementation.GO, Way.MEMBERSHIP, Way.SAME_DIRECTORIES),
+                Arguments.of(
+                        Upstream.V3_6, Implementation.JAVA, Way.SAME_DIRECTORIES, Way.MEMBERSHIP),
+                Arguments.of(
+                        Upstream.V3_7,
+                        Implementation.JAVA,
+                        Way.SAME_DIRECTORIES,
+                        Way.SAME_DIRECTORIES));
     }
 
     @ParameterizedTest
