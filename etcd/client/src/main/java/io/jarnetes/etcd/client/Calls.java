@@ -5,6 +5,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.jarnetes.etcd.client.grpc.Endpoints;
 import io.jarnetes.etcd.client.grpc.MemberCall;
+import io.jarnetes.etcd.proto.ErrorTexts;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import io.jarnetes.etcd.rpc.wire.Framing;
 import java.time.Duration;
@@ -61,8 +62,12 @@ final class Calls {
     boolean mayReopen(Status status) {
         return switch (status.getCode()) {
             case UNAVAILABLE, INTERNAL, CANCELLED, OK, RESOURCE_EXHAUSTED -> !endpoints.isClosed();
-            default -> false;
+            default -> isForAnotherMember(status) && !endpoints.isClosed();
         };
+    }
+
+    private boolean isForAnotherMember(Status status) {
+        return ErrorTexts.LEARNER.equals(status.getDescription()) && endpoints.size() > 1;
     }
 
     private <Q, R, T> CompletableFuture<T> start(Attempts<Q, R, T> attempts) {
@@ -150,7 +155,9 @@ final class Calls {
                             FIRST_BACKOFF_MILLIS << (made / ATTEMPTS_A_BACKOFF));
             boolean timeIsLeft =
                     deadlineNanos - System.nanoTime() > TimeUnit.MILLISECONDS.toNanos(backoff);
-            boolean again = status.getCode() == Status.Code.UNAVAILABLE && (readOnly || !sent);
+            boolean again =
+                    (status.getCode() == Status.Code.UNAVAILABLE && (readOnly || !sent))
+                            || isForAnotherMember(status);
             if (again && timeIsLeft && !endpoints.isClosed() && made < MAX_ATTEMPTS) {
                 endpoints.loop().schedule(this::next, backoff, TimeUnit.MILLISECONDS);
             } else {

@@ -4,10 +4,12 @@ import static io.jarnetes.etcd.client.EtcdClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Server;
+import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.jarnetes.base.TestPorts;
 import io.jarnetes.etcd.client.kv.Keys;
+import io.jarnetes.etcd.proto.ErrorTexts;
 import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.PutResponse;
@@ -67,6 +69,22 @@ class EndpointsTest {
                     server.shutdownNow().awaitTermination();
                 }
             }
+        }
+    }
+
+    @Test
+    void aWriteThatALearnerRefusesIsRepeatedIfThereAreOtherEndpoints() throws Exception {
+        try (FakeMember member = new FakeMember();
+                EtcdClient client =
+                        new EtcdClient(
+                                EtcdClientConfig.of(List.of(member.url, member.url), null)
+                                        .withRequestTimeout(Duration.ofMinutes(5)),
+                                loops)) {
+            var put = client.kv().put(A, A);
+            member.puts.next().end(Status.FAILED_PRECONDITION.withDescription(ErrorTexts.LEARNER));
+            member.puts.next().answer(PutResponse.getDefaultInstance());
+
+            assertThat(put).succeedsWithin(Duration.ofMinutes(1));
         }
     }
 

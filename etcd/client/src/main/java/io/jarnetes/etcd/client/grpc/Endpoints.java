@@ -72,6 +72,10 @@ public final class Endpoints implements AutoCloseable {
         this.deadlines = new Deadlines(loop, waiting);
     }
 
+    public int size() {
+        return members.size();
+    }
+
     /** The event loop on which listeners are called. */
     public EventLoop loop() {
         return loop;

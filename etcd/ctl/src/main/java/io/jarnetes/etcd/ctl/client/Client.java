@@ -7,6 +7,7 @@ import io.jarnetes.etcd.ctl.rpc.BlockingCall;
 import io.jarnetes.etcd.ctl.rpc.BlockingConnection;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.rpc.RpcException;
+import io.jarnetes.etcd.proto.ErrorTexts;
 import io.jarnetes.etcd.proto.MetadataNames;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthenticateRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthenticateResponse;
@@ -178,6 +179,9 @@ public final class Client implements AutoCloseable {
     private boolean again(Method<?> method, RpcException failure, Deadline deadline) {
         if (failure.code() == Code.DEADLINE_EXCEEDED || failure.code() == Code.CANCELED) {
             return false;
+        }
+        if (failure.description().equals(ErrorTexts.LEARNER) && config.endpoints().size() > 1) {
+            return true;
         }
         boolean lostLogin = failure.description().equals(USER_EMPTY) && config.login() != null;
         if (!method.path().endsWith("/Authenticate")

@@ -1,5 +1,7 @@
 package io.jarnetes.etcd.server.apply;
 
+import io.jarnetes.etcd.proto.ErrorTexts;
+
 /**
  * The server's own reasons for refusing a request, with upstream's texts (from its errors package
  * and rpctypes).
@@ -43,7 +45,7 @@ public enum ServerError {
     DUPLICATE_KEY("etcdserver: duplicate key given in txn request"),
     INVALID_SORT_OPTION("etcdserver: invalid sort option"),
     BAD_MEMBER_URLS("etcdserver: given member URLs are invalid"),
-    NOT_SUPPORTED_FOR_LEARNER("etcdserver: rpc not supported for learner"),
+    NOT_SUPPORTED_FOR_LEARNER(ErrorTexts.LEARNER),
     NOT_CAPABLE("etcdserver: not capable"),
     USER_EMPTY("etcdserver: user name is empty"),
     AUTH_OLD_REVISION("etcdserver: revision of auth store is old");
