@@ -11,6 +11,7 @@ import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.text.flags.FlagException;
 import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -44,19 +45,20 @@ public final class ProxyProgram implements Program {
     @Override
     public int run(Invocation invocation) throws Exception {
         String word = invocation.args().getFirst();
-        List<String> rest = invocation.args().subList(1, invocation.args().size());
+        List<String> rest = new ArrayList<>(invocation.args().subList(1, invocation.args().size()));
         Command command = COMMANDS.getOrDefault(word, GatewayCommand::new).get();
         boolean help = rest.isEmpty() || rest.contains("--help") || rest.contains("-h");
         if (help) {
             invocation.out().print(usage(word, command));
             return 0;
         }
-        if (!rest.getFirst().equals("start")) {
+        String subcommand = rest.remove(Math.max(0, command.flags().firstPositional(rest)));
+        if (!subcommand.equals("start")) {
             invocation
                     .err()
                     .println(
                             "Error: unknown command \""
-                                    + rest.getFirst()
+                                    + subcommand
                                     + "\" for \"etcd "
                                     + word
                                     + "\"");
@@ -64,7 +66,7 @@ public final class ProxyProgram implements Program {
         }
         Log log = new ZapLog(invocation.err(), Log.Level.INFO, "etcdmain/" + word + ".go:1");
         try {
-            command.flags().parse(rest.subList(1, rest.size()));
+            command.flags().parse(rest);
             return command.run(invocation, log);
         } catch (FlagException e) {
             invocation.err().println("Error: " + e.getMessage());

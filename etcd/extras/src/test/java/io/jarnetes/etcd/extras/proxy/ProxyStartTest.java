@@ -34,7 +34,8 @@ class ProxyStartTest {
     }
 
     private void check(String[] row) throws Exception {
-        List<String> args = new ArrayList<>(List.of(row[0], "start", "--listen-addr=127.0.0.1:0"));
+        // Flags may also stand before the subcommand.
+        List<String> args = new ArrayList<>(List.of(row[0], "--listen-addr=127.0.0.1:0", "start"));
         if (!row[1].contains("--endpoints")) {
             args.add("--endpoints=127.0.0.1:" + TestPorts.take(1).getFirst());
         }
