@@ -95,7 +95,7 @@ class FlowControlTest {
         Map<String, ObjectNode> levels = new HashMap<>();
         try (InputStream in =
                 Informer.class.getResourceAsStream(
-                        "/io/jarnetes/apiserver/server/bootstrap/flowcontrol.json")) {
+                        "/io/jarnetes/apiserver/server/registry/rules/flowcontrol.json")) {
             MAPPER.readTree(in)
                     .path("prioritylevelconfigurations")
                     .properties()
