@@ -19,9 +19,8 @@ import org.jspecify.annotations.Nullable;
  * the revision at which the feed began: a watch may start at any revision since then, whenever the
  * cache was loaded. Until it is loaded, events are kept as etcd sends them.
  *
- * <p>Invariants: {@code objects} is the state after all events up to {@code max(loadedAt,
- * feed.revision())}; {@code history} holds the last events that led there. A key is in {@code
- * objects} or in {@code broken}, never in both.
+ * <p>Invariants: {@code contents} is the state after all events up to {@code max(loadedAt,
+ * feed.revision())}; {@code history} holds the last events that led there.
  *
  * <p>Threads: the feed's thread changes it, under {@code lock}; any thread can read a snapshot.
  */
@@ -40,14 +39,12 @@ final class Cacher implements EtcdFeed.Sink {
     private final String prefix;
     private final ObjectDecoder decoder;
     private final Supervisor supervisor;
-    private final Log log;
     private final BargingLock lock = new BargingLock();
     private final IndexedWatchers watchers = new IndexedWatchers();
     private final EventHistory history;
     private final EventBudget budget;
     private final EarlyEvents early = new EarlyEvents();
-    private SortedSnapshot<StoredObject> objects = SortedSnapshot.empty();
-    private SortedSnapshot<View.Broken> broken = SortedSnapshot.empty();
+    private final CachedObjects contents;
     private State state = State.IDLE;
     private CompletableFuture<Void> loading = new CompletableFuture<>();
     private long loadedAt;
@@ -73,7 +70,7 @@ final class Cacher implements EtcdFeed.Sink {
         this.budget = budget;
         this.history = new EventHistory(budget);
         this.supervisor = supervisor;
-        this.log = log;
+        this.contents = new CachedObjects(decoder, log);
         this.kv = kv;
         this.feed = feed;
         this.prefix = prefix;
@@ -92,7 +89,7 @@ final class Cacher implements EtcdFeed.Sink {
 
     /** The cached object of a key, if the cache is loaded; may lag behind etcd. */
     @Nullable StoredObject peek(String key) {
-        return lock.get(() -> state == State.READY ? objects.get(key) : null);
+        return lock.get(() -> state == State.READY ? contents.objects().get(key) : null);
     }
 
     /**
@@ -107,12 +104,12 @@ final class Cacher implements EtcdFeed.Sink {
     }
 
     int size() {
-        return lock.get(() -> objects.size());
+        return lock.get(() -> contents.objects().size());
     }
 
     /** Whether the key has a value that isn't an object, as far as the cache knows. */
     boolean broken(String key) {
-        return lock.get(() -> broken.get(key) != null);
+        return lock.get(() -> contents.broken().get(key) != null);
     }
 
     /**
@@ -138,7 +135,7 @@ final class Cacher implements EtcdFeed.Sink {
     View view(long notOlderThan) {
         lockLoaded(notOlderThan);
         try {
-            return new View(objects, broken, present());
+            return contents.at(present());
         } finally {
             lock.unlock();
         }
@@ -170,7 +167,7 @@ final class Cacher implements EtcdFeed.Sink {
             return register(
                     selection,
                     bookmarks,
-                    new View(objects, broken, now).additions(selection),
+                    contents.at(now).additions(selection),
                     markEnd ? new WatchEvent.Bookmark(now, true) : null,
                     now);
         } finally {
@@ -208,7 +205,7 @@ final class Cacher implements EtcdFeed.Sink {
     }
 
     /**
-     * The revision of {@code objects}. An event is applied before the feed says that its revision
+     * The revision of {@code contents}. An event is applied before the feed says that its revision
      * is reached, so the last applied one counts, too.
      */
     private long present() {
@@ -316,9 +313,7 @@ final class Cacher implements EtcdFeed.Sink {
             if (turns != turnsBefore) {
                 return false;
             }
-            objects = loaded.objects();
-            broken = loaded.broken();
-            broken.visit(prefix, EtcdKv.prefixEnd(prefix), this::complain);
+            contents.replace(loaded, prefix);
             loadedAt = loaded.revision();
             history.restart(loaded.revision());
             state = State.READY;
@@ -328,11 +323,6 @@ final class Cacher implements EtcdFeed.Sink {
         } finally {
             lock.unlock();
         }
-    }
-
-    private boolean complain(View.Broken each) {
-        log.error("can't read a value in etcd", "err", each.why().getMessage());
-        return true;
     }
 
     @Override
@@ -369,35 +359,10 @@ final class Cacher implements EtcdFeed.Sink {
             return;
         }
         applied = change.modRevision();
-        StoredObject previous = objects.get(change.key());
-        View.Broken gap = broken.get(change.key());
-        if (gap != null) {
-            previous = gap.last();
-            broken = broken.without(change.key());
+        CacheEvent seen = contents.apply(event);
+        if (seen != null) {
+            publish(seen);
         }
-        if (!event.deleted()) {
-            put(change, previous);
-        } else if (previous != null) {
-            objects = objects.without(change.key());
-            publish(CacheEvent.deleted(previous, change.modRevision()));
-        }
-    }
-
-    private void put(EtcdKv.Kv change, @Nullable StoredObject previous) {
-        StoredObject object;
-        try {
-            object = decoder.decode(change.key(), change.value(), change.modRevision());
-        } catch (StorageException e) {
-            // Watches keep the last valid state: a value that can't be decoded is neither a change
-            // nor a deletion for them.
-            View.Broken gap = new View.Broken(e, previous);
-            objects = objects.without(change.key());
-            broken = broken.with(change.key(), gap);
-            complain(gap);
-            return;
-        }
-        objects = objects.with(change.key(), object);
-        publish(CacheEvent.put(object, previous));
     }
 
     private void publish(CacheEvent event) {
@@ -407,7 +372,7 @@ final class Cacher implements EtcdFeed.Sink {
 
     @Override
     public boolean mayHaveUnreadable() {
-        return lock.get(() -> state == State.LOADING || broken.size() > 0);
+        return lock.get(() -> state == State.LOADING || contents.broken().size() > 0);
     }
 
     @Override
@@ -419,8 +384,7 @@ final class Cacher implements EtcdFeed.Sink {
             if (state == State.READY) {
                 state = State.IDLE;
             }
-            objects = SortedSnapshot.empty();
-            broken = SortedSnapshot.empty();
+            contents.clear();
             history.clear();
             early.take();
             all = watchers.clear();

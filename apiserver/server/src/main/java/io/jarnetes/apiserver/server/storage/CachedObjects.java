@@ -1,0 +1,89 @@
+package io.jarnetes.apiserver.server.storage;
+
+import io.jarnetes.apiserver.server.storage.etcd.EtcdKv;
+import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.base.log.Log;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The objects of a cache, which etcd's events change.
+ *
+ * <p>Invariant: a key is in {@code objects} or in {@code broken}, never in both. Threads: the
+ * cache's lock guards it.
+ */
+final class CachedObjects {
+
+    private final ObjectDecoder decoder;
+    private final Log log;
+    private SortedSnapshot<StoredObject> objects = SortedSnapshot.empty();
+    private SortedSnapshot<View.Broken> broken = SortedSnapshot.empty();
+
+    CachedObjects(ObjectDecoder decoder, Log log) {
+        this.decoder = decoder;
+        this.log = log;
+    }
+
+    SortedSnapshot<StoredObject> objects() {
+        return objects;
+    }
+
+    SortedSnapshot<View.Broken> broken() {
+        return broken;
+    }
+
+    View at(long revision) {
+        return new View(objects, broken, revision);
+    }
+
+    void replace(View loaded, String prefix) {
+        objects = loaded.objects();
+        broken = loaded.broken();
+        broken.visit(prefix, EtcdKv.prefixEnd(prefix), this::complain);
+    }
+
+    void clear() {
+        objects = SortedSnapshot.empty();
+        broken = SortedSnapshot.empty();
+    }
+
+    /** Returns the event for watches; null if they see nothing. */
+    @Nullable CacheEvent apply(EtcdKv.Event event) {
+        EtcdKv.Kv change = event.kv();
+        StoredObject previous = objects.get(change.key());
+        View.Broken gap = broken.get(change.key());
+        if (gap != null) {
+            previous = gap.last();
+            broken = broken.without(change.key());
+        }
+        if (!event.deleted()) {
+            return put(change, previous);
+        }
+        if (previous == null) {
+            return null;
+        }
+        objects = objects.without(change.key());
+        return CacheEvent.deleted(previous, change.modRevision());
+    }
+
+    private @Nullable CacheEvent put(EtcdKv.Kv change, @Nullable StoredObject previous) {
+        StoredObject object;
+        try {
+            object = decoder.decode(change.key(), change.value(), change.modRevision());
+        } catch (StorageException e) {
+            // Watches keep the last valid state: a value that can't be decoded is neither a change
+            // nor a deletion for them.
+            View.Broken gap = new View.Broken(e, previous);
+            objects = objects.without(change.key());
+            broken = broken.with(change.key(), gap);
+            complain(gap);
+            return null;
+        }
+        objects = objects.with(change.key(), object);
+        return CacheEvent.put(object, previous);
+    }
+
+    private boolean complain(View.Broken each) {
+        log.error("can't read a value in etcd", "err", each.why().getMessage());
+        return true;
+    }
+}
