@@ -47,6 +47,7 @@
     <module>controller-manager</module>
     <module>scheduler</module>
     <module>node</module>
+    <module>console</module>
     <module>launcher</module>
     <module>hack/benchmarks</module>
     <module>testing/junit</module>
@@ -297,6 +298,11 @@
       <dependency>
         <groupId>io.jarnetes</groupId>
         <artifactId>node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
+        <artifactId>console</artifactId>
         <version>${project.version}</version>
       </dependency>
 

@@ -54,6 +54,10 @@
     </dependency>
     <dependency>
       <groupId>io.jarnetes</groupId>
+      <artifactId>console</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
       <artifactId>base</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

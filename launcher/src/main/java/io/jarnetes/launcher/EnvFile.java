@@ -1,6 +1,6 @@
 package io.jarnetes.launcher;
 
-import io.jarnetes.launcher.text.Shell;
+import io.jarnetes.text.Shell;
 import java.nio.file.Path;
 import java.util.function.Function;
 

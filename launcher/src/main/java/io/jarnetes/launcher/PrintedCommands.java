@@ -5,8 +5,8 @@ import io.jarnetes.launcher.components.CommandLines;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.network.Machine;
-import io.jarnetes.launcher.text.Shell;
 import io.jarnetes.pki.Profiles;
+import io.jarnetes.text.Shell;
 import java.util.ArrayList;
 import java.util.List;
 

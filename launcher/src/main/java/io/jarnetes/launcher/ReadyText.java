@@ -1,7 +1,7 @@
 package io.jarnetes.launcher;
 
 import io.jarnetes.launcher.directory.DataDirectory;
-import io.jarnetes.launcher.text.Shell;
+import io.jarnetes.text.Shell;
 import java.nio.file.Path;
 
 /** What {@code up} prints when everything is ready: what to do next, from any folder. */

@@ -3,7 +3,7 @@ package io.jarnetes.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.launcher.text.Shell;
+import io.jarnetes.text.Shell;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

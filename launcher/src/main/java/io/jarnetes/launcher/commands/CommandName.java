@@ -1,6 +1,6 @@
 package io.jarnetes.launcher.commands;
 
-import io.jarnetes.launcher.text.Shell;
+import io.jarnetes.text.Shell;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;

@@ -2,8 +2,8 @@ package io.jarnetes.launcher.directory;
 
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.text.Sentence;
-import io.jarnetes.launcher.text.Shell;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.text.Shell;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;

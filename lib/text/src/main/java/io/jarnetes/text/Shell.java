@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.text;
+package io.jarnetes.text;
 
 import java.util.List;
 import java.util.stream.Collectors;
