@@ -5,6 +5,7 @@ import io.jarnetes.launcher.network.BindAddress;
 import io.jarnetes.launcher.network.Hosts;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.workers.WorkerFiles;
 import io.jarnetes.pki.Algorithm;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.pki.PkiOptions;
@@ -38,8 +39,14 @@ final class Credentials {
     Credentials(UpOptions options, CommandLines lines, boolean inLab) {
         Hosts.checkSans(options.sans());
         BindAddress bind = BindAddress.of(options.bindAddress());
+        WorkerOptions workers = options.workers();
+        List<String> advertised =
+                workers.enabled() ? List.of(workers.host(), workers.address()) : List.of();
         this.hosts =
-                Stream.concat(bind.names().stream(), options.sans().stream()).distinct().toList();
+                Stream.of(bind.names(), options.sans(), advertised)
+                        .flatMap(List::stream)
+                        .distinct()
+                        .toList();
         // Nobody else reaches the address of a container; its host is known only from --san.
         Optional<String> remote = inLab ? options.sans().stream().findFirst() : bind.remote();
         this.remoteServer = remote.map(lines::apiserverUrl);
@@ -90,6 +97,11 @@ final class Credentials {
         refuseExpired();
         lackingNames().forEach(server -> pki.addNames(server, VALIDITY));
         writeRemoteKubeconfig();
+        if (options.workers().enabled()) {
+            pki.issue(pkiOptions(), Profiles.forWorkers());
+            new WorkerFiles(options.dataDir())
+                    .write(pki, lines.apiserverUrl(options.workers().host()));
+        }
     }
 
     /** The servers whose certificates lack some of {@link #hosts}. */

@@ -5,6 +5,8 @@ import io.jarnetes.launcher.components.CommandLines;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.network.Machine;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.workers.WorkerRules;
 import io.jarnetes.pki.Profiles;
 import io.jarnetes.text.Shell;
 import java.util.ArrayList;
@@ -27,6 +29,11 @@ record PrintedCommands(List<String> commands, List<String> notes) {
      */
     static PrintedCommands of(
             UpOptions options, boolean inLab, Remembered remembered, CommandName command) {
+        WorkerRules.check(options, remembered);
+        if (!options.workers().equals(remembered.workers())) {
+            throw new UserException(
+                    "--print-commands: only a start writes the files for real workers; run `jarnetes up` with these flags once, then print the commands");
+        }
         Ports ports = Ports.plan(options, remembered.peerPorts());
         String identity =
                 remembered.identity().isEmpty()

@@ -13,6 +13,7 @@ import io.jarnetes.launcher.commands.StatusCommand;
 import io.jarnetes.launcher.commands.StopCommand;
 import io.jarnetes.launcher.commands.VersionCommand;
 import io.jarnetes.launcher.registry.RegistryCommand;
+import io.jarnetes.launcher.workers.WorkerSupport;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -32,6 +33,7 @@ final class Programs {
         commands.put("stop", StopCommand::new);
         commands.put("registry", RegistryCommand::new);
         commands.put("pki", PkiCommand::new);
+        commands.put(WorkerSupport.NAME, WorkerSupport::new);
         commands.put("completion", CompletionCommand::new);
         commands.put("version", VersionCommand::new);
         return commands;

@@ -14,6 +14,7 @@ import io.jarnetes.launcher.network.Hosts;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.Terminal;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.workers.WorkerFlags;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
@@ -49,6 +50,7 @@ final class UpCommand extends OwnCommand {
     private final Flag<Integer> nodes =
             flags.number(
                     "nodes", UpOptions.NODES, 0, Integer.MAX_VALUE, "Number of simulated nodes.");
+    private final WorkerFlags workers = new WorkerFlags(flags);
     private final Flag<String> bindAddress =
             flags.string(
                     "bind-address",
@@ -200,7 +202,10 @@ final class UpCommand extends OwnCommand {
 
     /** The defaults for flags that aren't given; the data directory determines the members. */
     private static UpOptions usual(Remembered remembered, Path dir) {
-        UpOptions usual = UpOptions.usual(dir).withMembers(remembered.members());
+        UpOptions usual =
+                UpOptions.usual(dir)
+                        .withMembers(remembered.members())
+                        .withWorkers(remembered.workers());
         return remembered.insecureEtcd() ? usual.withInsecureEtcd() : usual;
     }
 
@@ -216,7 +221,9 @@ final class UpCommand extends OwnCommand {
         BindAddress.of(bindAddress.get());
         Hosts.checkSans(sans.get());
         boolean free = ephemeral.get() && !running;
-        UpOptions usual = before.withMembers(chosen(members, before.members()));
+        UpOptions usual =
+                before.withMembers(chosen(members, before.members()))
+                        .withWorkers(workers.options(before.workers()));
         return new UpOptions(
                 dir,
                 usual.members(),
@@ -231,7 +238,8 @@ final class UpCommand extends OwnCommand {
                 chosen(mediaType, usual.storageMediaType()),
                 chosen(verbosity, usual.verbosity()),
                 usual.temporary(),
-                chosen(sans, usual.sans()));
+                chosen(sans, usual.sans()),
+                usual.workers());
     }
 
     private static List<Integer> ports(Flag<List<String>> flag, boolean free, List<Integer> usual) {

@@ -23,6 +23,7 @@ import java.util.List;
  * @param temporary whether the data can be lost: etcd doesn't sync to disk, and accepts
  *     transactions of any size, so that {@link ControlPlane#reset} needs only one
  * @param sans more DNS names and IP addresses for the certificates of the API server and etcd
+ * @param workers real workers, which exclude simulated nodes
  */
 public record UpOptions(
         Path dataDir,
@@ -38,7 +39,8 @@ public record UpOptions(
         String storageMediaType,
         int verbosity,
         boolean temporary,
-        List<String> sans) {
+        List<String> sans,
+        WorkerOptions workers) {
 
     public static final String LOOPBACK = "127.0.0.1";
     public static final String DATA_DIR = "jarnetes-data";
@@ -62,6 +64,40 @@ public record UpOptions(
         etcdClientPorts = List.copyOf(etcdClientPorts);
         etcdPeerPorts = List.copyOf(etcdPeerPorts);
         sans = List.copyOf(sans);
+    }
+
+    /** Options without real workers. */
+    public UpOptions(
+            Path dataDir,
+            int members,
+            int nodes,
+            String bindAddress,
+            int apiserverPort,
+            List<Integer> etcdClientPorts,
+            List<Integer> etcdPeerPorts,
+            int controllerManagerPort,
+            int schedulerPort,
+            boolean insecureEtcd,
+            String storageMediaType,
+            int verbosity,
+            boolean temporary,
+            List<String> sans) {
+        this(
+                dataDir,
+                members,
+                nodes,
+                bindAddress,
+                apiserverPort,
+                etcdClientPorts,
+                etcdPeerPorts,
+                controllerManagerPort,
+                schedulerPort,
+                insecureEtcd,
+                storageMediaType,
+                verbosity,
+                temporary,
+                sans,
+                WorkerOptions.NONE);
     }
 
     /** Options without more names for the certificates. */
@@ -179,7 +215,8 @@ public record UpOptions(
                 storageMediaType,
                 verbosity,
                 temporary,
-                sans);
+                sans,
+                workers);
     }
 
     /**
@@ -201,7 +238,33 @@ public record UpOptions(
                 storageMediaType,
                 verbosity,
                 temporary,
-                sans);
+                sans,
+                workers);
+    }
+
+    /** The same options with real workers; if there are any, without simulated nodes. */
+    public UpOptions withWorkers(WorkerOptions real) {
+        return new UpOptions(
+                dataDir,
+                members,
+                real.enabled() ? 0 : nodes,
+                bindAddress,
+                apiserverPort,
+                etcdClientPorts,
+                etcdPeerPorts,
+                controllerManagerPort,
+                schedulerPort,
+                insecureEtcd,
+                storageMediaType,
+                verbosity,
+                temporary,
+                sans,
+                real);
+    }
+
+    /** Where the API server listens. Real workers must reach it, but not etcd. */
+    public String apiserverBindAddress() {
+        return workers.enabled() && bindAddress.equals(LOOPBACK) ? workers.address() : bindAddress;
     }
 
     private static List<Integer> fit(List<Integer> ports, List<Integer> usual) {
@@ -227,7 +290,8 @@ public record UpOptions(
                 storageMediaType,
                 verbosity,
                 temporary,
-                sans);
+                sans,
+                workers);
     }
 
     /**
@@ -249,6 +313,7 @@ public record UpOptions(
                 storageMediaType,
                 verbosity,
                 true,
-                sans);
+                sans,
+                workers);
     }
 }

@@ -20,26 +20,32 @@ import io.jarnetes.kubemodel.objects.storage.StorageClass;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import java.io.IOException;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The external provisioner of simulated volumes: creates them for claims whose StorageClass names
- * it, expands them, and deletes released ones with the reclaim policy Delete. It uses a
- * ServiceAccount of its own, {@link VolumeSetup#ACCOUNT}.
+ * The external provisioner of volumes, simulated or on real workers: creates them for claims whose
+ * StorageClass names it, expands them, and deletes released ones with the reclaim policy Delete. It
+ * uses a ServiceAccount of its own, {@link VolumeSetup#ACCOUNT}.
  */
-final class VolumeProvisioner implements AutoCloseable {
+public final class VolumeProvisioner implements AutoCloseable {
 
-    /** The name by which StorageClasses refer to it. */
+    /** The name by which StorageClasses ask for simulated volumes. */
     static final String NAME = "jarnetes.io/simulated";
 
     private static final int WORKERS = 4;
+    private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
 
     private final ApiClient administrator;
     private final ServiceAccountClients accounts;
     private final ApiClient client;
     private final EventRecorder events;
     private final Informers informers;
+    private final VolumeFolders folders;
     private final VolumeSetup setup;
     private final Log log;
     private final VolumeExpansion expansion;
@@ -55,6 +61,26 @@ final class VolumeProvisioner implements AutoCloseable {
     VolumeProvisioner(
             KubeConfig kubeconfig, String version, ServerTime time, Log log, Supervisor supervisor)
             throws IOException {
+        this(kubeconfig, client -> new SimulatedFolders(), version, time, log, supervisor);
+    }
+
+    /** A provisioner of folders on real workers, with an administrator's kubeconfig. */
+    public static VolumeProvisioner forWorkers(
+            KubeConfig kubeconfig, ServerTime time, Log log, Supervisor supervisor)
+            throws IOException {
+        String version = SimulatedNodesConfig.KUBELET_VERSION;
+        return new VolumeProvisioner(
+                kubeconfig, WorkerFolders::new, version, time, log, supervisor);
+    }
+
+    private VolumeProvisioner(
+            KubeConfig kubeconfig,
+            Function<ApiClient, VolumeFolders> foldersOf,
+            String version,
+            ServerTime time,
+            Log log,
+            Supervisor supervisor)
+            throws IOException {
         Clock clock = time.clock();
         String agent = "storage-provisioner/" + version + " (jarnetes)";
         this.log = log;
@@ -62,11 +88,18 @@ final class VolumeProvisioner implements AutoCloseable {
         ApiClient connection = ApiClient.connect(kubeconfig.anonymous(), agent);
         this.accounts = new ServiceAccountClients(administrator, connection, agent, time, log);
         this.client = accounts.of(VolumeSetup.ACCOUNT);
+        this.folders = foldersOf.apply(client);
         this.events =
                 new EventRecorder(
-                        client, EventRecorder.Style.CORE, NAME, "", clock, log, supervisor);
+                        client,
+                        EventRecorder.Style.CORE,
+                        folders.provisioner(),
+                        "",
+                        clock,
+                        log,
+                        supervisor);
         this.informers = new Informers(client, log, supervisor);
-        this.setup = new VolumeSetup(administrator, log);
+        this.setup = new VolumeSetup(administrator, folders, log);
         this.expansion = new VolumeExpansion(client, events, clock);
         this.claims =
                 new ReconcileLoop<>(
@@ -80,7 +113,7 @@ final class VolumeProvisioner implements AutoCloseable {
     }
 
     /** Starts in the background; the API server may still be starting. */
-    void start() {
+    public void start() {
         thread.start();
     }
 
@@ -113,7 +146,7 @@ final class VolumeProvisioner implements AutoCloseable {
         claimed.handle(Informer.Handler.of(claim -> claims.add(claim.key())));
         claims.start();
         volumes.start();
-        log.info("Volumes are provisioned", "provisioner", NAME);
+        log.info("Volumes are provisioned", "provisioner", folders.provisioner());
     }
 
     private void claim(String key) {
@@ -124,6 +157,7 @@ final class VolumeProvisioner implements AutoCloseable {
                         .map(PersistentVolumeClaim::new)
                         .orElse(null);
         if (claim == null || claim.deleting()) {
+            folders.forget(key);
             return;
         }
         StorageClass storageClass =
@@ -134,15 +168,16 @@ final class VolumeProvisioner implements AutoCloseable {
                         .orElse(null);
         String volume = claim.volumeName();
         if (!volume.isEmpty()) {
+            folders.forget(key);
             informers
                     .of(Resource.PERSISTENT_VOLUMES)
                     .get(volume)
-                    .filter(VolumeProvisioner::ours)
+                    .filter(this::ours)
                     .ifPresent(ours -> expansion.expand(claim, new PersistentVolume(ours)));
         } else if (storageClass != null
-                && storageClass.provisioner().equals(NAME)
-                && claim.annotation(VolumeRules.PROVISIONER).equals(NAME)
-                && client.find(Resource.PERSISTENT_VOLUMES, "", SimulatedVolume.name(claim))
+                && storageClass.provisioner().equals(folders.provisioner())
+                && claim.annotation(VolumeRules.PROVISIONER).equals(folders.provisioner())
+                && client.find(Resource.PERSISTENT_VOLUMES, "", ClaimedVolume.name(claim))
                         .isEmpty()) {
             provision(claim, storageClass);
         }
@@ -155,21 +190,33 @@ final class VolumeProvisioner implements AutoCloseable {
             if (node.isEmpty()) {
                 return;
             }
-            host = hostName(node);
+            host = hostName(client, node);
             if (host.isEmpty()) {
                 chooseAgain(claim, storageClass, node);
                 return;
             }
         }
-        if (claim.hasSelector()) {
-            failed(claim, storageClass, "claim.Spec.Selector is not supported");
-            return;
+        Optional<String> refusal =
+                claim.hasSelector()
+                        ? Optional.of("claim.Spec.Selector is not supported")
+                        : folders.refusal(claim, storageClass);
+        if (refusal.isPresent()) {
+            failed(claim, storageClass, refusal.get());
+        } else if (folders.create(claim)) {
+            createVolume(claim, storageClass, host);
+        } else {
+            claims.addAfter(claim.key(), LOOK_AGAIN);
         }
+    }
+
+    private void createVolume(
+            PersistentVolumeClaim claim, StorageClass storageClass, @Nullable String host) {
         events.normal(
                 claim,
                 "Provisioning",
                 "External provisioner is provisioning volume for claim \"" + claim.key() + "\"");
-        ObjectNode volume = SimulatedVolume.of(claim, storageClass, host);
+        ObjectNode volume = ClaimedVolume.of(claim, storageClass, host);
+        folders.describe(claim, volume);
         try {
             client.create(Resource.PERSISTENT_VOLUMES, "", volume);
         } catch (ApiException e) {
@@ -181,7 +228,7 @@ final class VolumeProvisioner implements AutoCloseable {
         events.normal(
                 claim,
                 "ProvisioningSucceeded",
-                "Successfully provisioned volume " + SimulatedVolume.name(claim));
+                "Successfully provisioned volume " + ClaimedVolume.name(claim));
     }
 
     private void failed(PersistentVolumeClaim claim, StorageClass storageClass, String why) {
@@ -196,9 +243,12 @@ final class VolumeProvisioner implements AutoCloseable {
      * The host name label of a node, by which volumes are tied to it; empty if there is no such
      * node.
      */
-    private String hostName(String node) {
+    static String hostName(ApiClient client, String node) {
         JsonNode nodes =
-                client.get(Resource.NODES.path() + "?fieldSelector=metadata.name%3D" + node)
+                client.get(
+                                Resource.NODES.path()
+                                        + "?fieldSelector=metadata.name%3D"
+                                        + Resource.escape(node))
                         .path("items");
         for (JsonNode found : nodes) {
             String label = KubeObject.of((ObjectNode) found).label("kubernetes.io/hostname");
@@ -217,8 +267,8 @@ final class VolumeProvisioner implements AutoCloseable {
         client.update(Resource.PERSISTENT_VOLUME_CLAIMS, tree);
     }
 
-    private static boolean ours(KubeObject volume) {
-        return volume.annotation(VolumeRules.PROVISIONED_BY).equals(NAME);
+    private boolean ours(KubeObject volume) {
+        return volume.annotation(VolumeRules.PROVISIONED_BY).equals(folders.provisioner());
     }
 
     /** Deletes a released volume. */
@@ -226,15 +276,20 @@ final class VolumeProvisioner implements AutoCloseable {
         informers
                 .of(Resource.PERSISTENT_VOLUMES)
                 .get(name)
-                .filter(VolumeProvisioner::ours)
+                .filter(this::ours)
                 .map(PersistentVolume::new)
-                .filter(volume -> volume.phase().equals("Released"))
-                .filter(volume -> volume.reclaimPolicy().equals("Delete"))
-                .filter(volume -> !volume.deleting())
-                .ifPresent(volume ->
-                        client.deleteIfThere(
-                                Resource.PERSISTENT_VOLUMES.path(volume),
-                                ApiClient.onlyUid(volume.uid())));
+                .ifPresent(this::reclaim);
+    }
+
+    private void reclaim(PersistentVolume volume) {
+        if (volume.phase().equals("Released")
+                && volume.reclaimPolicy().equals("Delete")
+                && !volume.deleting()) {
+            client.deleteIfThere(
+                    Resource.PERSISTENT_VOLUMES.path(volume), ApiClient.onlyUid(volume.uid()));
+        } else if (!folders.reclaim(volume)) {
+            volumes.addAfter(volume.name(), LOOK_AGAIN);
+        }
     }
 
     @Override

@@ -11,9 +11,9 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Sets up a new cluster for simulated volumes: the default StorageClass, and the role of the
- * provisioner's account. The role's binding also marks that this has been done, so that a user's
- * deletion or change of the class isn't undone at the next start.
+ * Sets up a new cluster for volumes: the default StorageClass, and the role of the provisioner's
+ * account. The role's binding also marks that this has been done, so that a user's deletion or
+ * change of the class isn't undone at the next start.
  */
 final class VolumeSetup {
 
@@ -29,9 +29,11 @@ final class VolumeSetup {
     private static final long LAST_PAUSE_MILLIS = 1000;
 
     private final ApiClient administrator;
+    private final VolumeFolders folders;
     private final Log log;
 
-    VolumeSetup(ApiClient administrator, Log log) {
+    VolumeSetup(ApiClient administrator, VolumeFolders folders, Log log) {
+        this.folders = folders;
         this.administrator = administrator;
         this.log = log;
     }
@@ -48,7 +50,7 @@ final class VolumeSetup {
                 once();
                 return true;
             } catch (ApiException e) {
-                log.debug("Can't set up simulated volumes yet", "err", e.getMessage());
+                log.debug("Can't set up volumes yet", "err", e.getMessage());
             } catch (StoppedException e) {
                 return false;
             }
@@ -86,7 +88,7 @@ final class VolumeSetup {
         }
     }
 
-    private static ObjectNode defaultClass() {
+    private ObjectNode defaultClass() {
         return Json.of(
                 "metadata",
                 Json.of(
@@ -95,11 +97,11 @@ final class VolumeSetup {
                         "annotations",
                         Json.of("storageclass.kubernetes.io/is-default-class", "true")),
                 "provisioner",
-                VolumeProvisioner.NAME,
+                folders.provisioner(),
                 "reclaimPolicy",
                 "Delete",
                 "volumeBindingMode",
-                "Immediate",
+                folders.bindingMode(),
                 "allowVolumeExpansion",
                 true);
     }

@@ -66,7 +66,7 @@ final class Kubeconfig {
                 .findFirst();
     }
 
-    private static String read(Path file) {
+    static String read(Path file) {
         try {
             return SavedText.read(file);
         } catch (IOException e) {
@@ -81,6 +81,18 @@ final class Kubeconfig {
             String authority,
             String certificate,
             String key) {
+        return withoutCredentials(context, server, user, authority)
+                + "    client-certificate-data: %s\n    client-key-data: %s\n"
+                        .formatted(base64(certificate), base64(key));
+    }
+
+    static String withToken(String server, String user, String authority, String token) {
+        return withoutCredentials(Context.USUAL, server, user, authority)
+                + "    token: \"%s\"\n".formatted(token);
+    }
+
+    private static String withoutCredentials(
+            Context context, String server, String user, String authority) {
         return """
         apiVersion: v1
         clusters:
@@ -100,8 +112,6 @@ final class Kubeconfig {
         users:
         - name: %s
           user:
-            client-certificate-data: %s
-            client-key-data: %s
         """
                 .formatted(
                         base64(authority),
@@ -110,9 +120,7 @@ final class Kubeconfig {
                         user,
                         context.name(),
                         context.name(),
-                        user,
-                        base64(certificate),
-                        base64(key));
+                        user);
     }
 
     private static String base64(String text) {

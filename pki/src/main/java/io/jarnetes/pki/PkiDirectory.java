@@ -112,7 +112,7 @@ public final class PkiDirectory {
         if (!exists(name)) {
             CertificateAuthority made =
                     CertificateAuthority.create(
-                            which == Profile.Authority.CLUSTER ? "CA" : "etcd-ca",
+                            which.commonName(),
                             which == Profile.Authority.CLUSTER,
                             options.algorithm().generate(),
                             options.validity(),

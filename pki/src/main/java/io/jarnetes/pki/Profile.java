@@ -32,17 +32,25 @@ public record Profile(
     /** Who signs. */
     public enum Authority {
         /** {@code ca.crt}, {@code ca.key}. */
-        CLUSTER("ca"),
+        CLUSTER("ca", "CA"),
         /**
          * {@code etcd/ca.crt}, {@code etcd/ca.key}: etcd refuses certificates that the cluster's
          * authority signed.
          */
-        ETCD("etcd/ca");
+        ETCD("etcd/ca", "etcd-ca"),
+        /** Aggregated API servers let its clients speak for any user, so it signs nothing else. */
+        FRONT_PROXY("front-proxy-ca", "front-proxy-ca");
 
         private final String file;
+        private final String commonName;
 
-        Authority(String file) {
+        Authority(String file, String commonName) {
             this.file = file;
+            this.commonName = commonName;
+        }
+
+        String commonName() {
+            return commonName;
         }
 
         /** The path of its files below the directory, without extension. */

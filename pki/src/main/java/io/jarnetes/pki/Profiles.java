@@ -159,6 +159,17 @@ public final class Profiles {
         return List.copyOf(all);
     }
 
+    /** What the API server needs besides {@link #all} to call kubelets and aggregated servers. */
+    public static List<Profile> forWorkers() {
+        return List.of(
+                client("apiserver-kubelet-client", CLUSTER, "kube-apiserver-kubelet-client"),
+                client("front-proxy-client", Profile.Authority.FRONT_PROXY, "front-proxy-client"));
+    }
+
+    private static Profile client(String file, Profile.Authority authority, String user) {
+        return new Profile(file, authority, user, List.of(), false, Set.of(CLIENT), List.of());
+    }
+
     private static Profile component(String file, String user, String group, String host) {
         return new Profile(
                 file, CLUSTER, user, List.of(group), true, BOTH, List.of(host, "127.0.0.1"));

@@ -13,8 +13,13 @@ import java.security.spec.PSSParameterSpec;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.Extensions;
+import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.pkcs.PKCS10CertificationRequest;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads {@code spec.request} of a CertificateSigningRequest. Validation, admission and the signer
@@ -63,6 +68,20 @@ public final class SigningRequests {
             // BouncyCastle reports malformed input with many kinds of unchecked exceptions.
             throw new IOException("x509: malformed certificate request", e);
         }
+    }
+
+    /** The subject alternative names that a request asks for; null for none. */
+    public static @Nullable GeneralNames names(PKCS10CertificationRequest request) {
+        for (var attribute :
+                request.getAttributes(PKCSObjectIdentifiers.pkcs_9_at_extensionRequest)) {
+            Extensions extensions =
+                    Extensions.getInstance(attribute.getAttrValues().getObjectAt(0));
+            Extension names = extensions.getExtension(Extension.subjectAlternativeName);
+            if (names != null) {
+                return GeneralNames.getInstance(names.getParsedValue());
+            }
+        }
+        return null;
     }
 
     private static void verify(PKCS10CertificationRequest request, byte[] signed)

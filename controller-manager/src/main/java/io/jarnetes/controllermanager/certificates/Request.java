@@ -9,9 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
-import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.Extensions;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.pkcs.PKCS10CertificationRequest;
@@ -73,16 +70,7 @@ record Request(CertificateSigningRequest object, PKCS10CertificationRequest pkcs
 
     /** The subject alternative names; null for none. */
     @Nullable GeneralNames names() {
-        for (var attribute :
-                pkcs10.getAttributes(PKCSObjectIdentifiers.pkcs_9_at_extensionRequest)) {
-            Extensions extensions =
-                    Extensions.getInstance(attribute.getAttrValues().getObjectAt(0));
-            Extension names = extensions.getExtension(Extension.subjectAlternativeName);
-            if (names != null) {
-                return GeneralNames.getInstance(names.getParsedValue());
-            }
-        }
-        return null;
+        return SigningRequests.names(pkcs10);
     }
 
     /** Why the signer must refuse; null if it may sign. The texts are upstream's. */

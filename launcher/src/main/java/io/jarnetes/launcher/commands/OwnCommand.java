@@ -64,7 +64,7 @@ public abstract class OwnCommand implements Program {
     }
 
     /** The value of the flag, or {@code otherwise} if the flag wasn't given. */
-    protected static <T> T chosen(Flag<T> flag, T otherwise) {
+    public static <T> T chosen(Flag<T> flag, T otherwise) {
         return flag.changed() ? flag.get() : otherwise;
     }
 }

@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** {@code jarnetes pki init|inspect|renew}. */
@@ -41,9 +41,6 @@ public final class PkiCommand extends OwnCommand {
      * Enough until the end of the year 9999, the last that X.509 supports, for many years to come.
      */
     private static final int MAX_DAYS = 2_900_000;
-
-    private static final Pattern NODE =
-            Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*");
 
     private final Flag<String> out =
             flags.string("out", "", "Directory in which to create the files.");
@@ -151,7 +148,10 @@ public final class PkiCommand extends OwnCommand {
 
     private PkiOptions options() {
         Hosts.checkSans(san.get());
-        refuse(nodes, NODE, "isn't a valid node name: use lower case letters, digits, '-' and '.'");
+        refuse(
+                nodes,
+                Hosts::isNodeName,
+                "isn't a valid node name: use lower case letters, digits, '-' and '.'");
         PkiOptions usual = PkiOptions.workshop();
         return new PkiOptions(
                 Algorithm.named(algorithm.get()),
@@ -162,9 +162,9 @@ public final class PkiCommand extends OwnCommand {
                 server.changed() ? server.get() : usual.componentServer());
     }
 
-    private static void refuse(Flag<List<String>> flag, Pattern wanted, String why) {
+    private static void refuse(Flag<List<String>> flag, Predicate<String> wanted, String why) {
         for (String word : flag.get()) {
-            if (!wanted.matcher(word).matches()) {
+            if (!wanted.test(word)) {
                 throw new UserException("--%s: \"%s\" %s".formatted(flag.name(), word, why));
             }
         }
@@ -181,7 +181,8 @@ public final class PkiCommand extends OwnCommand {
 
     private void renew(Invocation invocation, Path dir) {
         List<String> all = nodes.changed() ? nodes.get() : pki(dir).nodes();
-        List<Profile> profiles = Profiles.all(all, san.get());
+        List<Profile> profiles = new ArrayList<>(Profiles.all(all, san.get()));
+        profiles.addAll(Profiles.forWorkers());
         PkiDirectory pki = pki(dir);
         List<String> renewed = pki.renew(options(), profiles, newKeys.get());
         for (Profile profile : profiles) {

@@ -5,6 +5,7 @@ import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.network.BindAddress;
 import io.jarnetes.launcher.network.Hosts;
+import io.jarnetes.launcher.workers.WorkerFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,11 @@ import java.util.stream.IntStream;
  */
 public final class CommandLines {
 
-    private static final String SERVICE_RANGE = "--service-cluster-ip-range=10.0.0.0/24";
+    public static final String POD_RANGE = "10.200.0.0/16";
+    public static final String SERVICE_RANGE = "10.0.0.0/24";
+    public static final String DNS_ADDRESS = "10.0.0.10";
+
+    private static final String SERVICE_RANGE_FLAG = "--service-cluster-ip-range=" + SERVICE_RANGE;
     private static final String PLAIN_LOOPBACK = "--permit-plain-loopback";
     private static final String IDENTITY = "--leader-elect-identity";
     private static final String SIMULATED_NODES = "--simulated-nodes";
@@ -27,6 +32,8 @@ public final class CommandLines {
 
     private final UpOptions options;
     private final BindAddress bind;
+    private final BindAddress apiserverBind;
+    private final WorkerLines workers;
     private final Ports ports;
     private final Path dir;
     private final Path pki;
@@ -39,6 +46,8 @@ public final class CommandLines {
         this.dir = dir;
         this.pki = dir.resolve("pki");
         this.identity = identity;
+        this.apiserverBind = BindAddress.of(options.apiserverBindAddress());
+        this.workers = new WorkerLines(options.workers(), new WorkerFiles(dir), pki);
     }
 
     /** One component: its name, its program, its arguments and its environment. */
@@ -73,10 +82,15 @@ public final class CommandLines {
         lines.add(new Line("kube-apiserver", "kube-apiserver", apiserver(), others));
         lines.add(
                 new Line(
-                        "kube-controller-manager", "kube-controller-manager", controllerManager()));
+                        "kube-controller-manager",
+                        "kube-controller-manager",
+                        workers.controllerManager(controllerManager())));
         lines.add(new Line("kube-scheduler", "kube-scheduler", scheduler()));
         if (options.nodes() > 0) {
             lines.add(new Line("node", "node", nodes()));
+        }
+        if (options.workers().enabled()) {
+            lines.add(workers.support());
         }
         return lines;
     }
@@ -93,7 +107,7 @@ public final class CommandLines {
 
     /** The API server's URL for programs on this machine. */
     public String apiserverUrl() {
-        return apiserverUrl(bind.local());
+        return apiserverUrl(apiserverBind.local());
     }
 
     public String apiserverUrl(String host) {
@@ -149,7 +163,7 @@ public final class CommandLines {
 
     private List<String> apiserver() {
         List<String> args = new ArrayList<>();
-        args.add("--bind-address=" + bind.text());
+        args.add("--bind-address=" + apiserverBind.text());
         args.add("--secure-port=" + ports.apiserver());
         args.add("--etcd-servers=" + String.join(",", etcdEndpoints()));
         if (!options.insecureEtcd()) {
@@ -158,7 +172,11 @@ public final class CommandLines {
             args.add("--etcd-keyfile=" + file("apiserver-etcd-client.key"));
         }
         args.add("--allow-privileged=true");
-        args.add("--anonymous-auth=false");
+        if (options.workers().enabled()) {
+            args.addAll(workers.apiserver());
+        } else {
+            args.add("--anonymous-auth=false");
+        }
         args.add("--authorization-mode=Node,RBAC");
         args.add("--enable-admission-plugins=NodeRestriction");
         if (options.nodes() > 0) {
@@ -175,7 +193,7 @@ public final class CommandLines {
         args.add("--service-account-issuer=https://kubernetes.default.svc.cluster.local");
         args.add("--service-account-key-file=" + file("service-accounts.crt"));
         args.add("--service-account-signing-key-file=" + file("service-accounts.key"));
-        args.add(SERVICE_RANGE);
+        args.add(SERVICE_RANGE_FLAG);
         args.add("--encryption-provider-config=" + file("encryption-config.yaml"));
         args.add("--storage-media-type=" + options.storageMediaType());
         args.add("--v=" + options.verbosity());
@@ -193,8 +211,8 @@ public final class CommandLines {
                 "--cluster-signing-cert-file=" + file("ca.crt"),
                 "--cluster-signing-key-file=" + file("ca.key"),
                 "--cluster-name=kubernetes",
-                "--cluster-cidr=10.200.0.0/16",
-                SERVICE_RANGE,
+                "--cluster-cidr=" + POD_RANGE,
+                SERVICE_RANGE_FLAG,
                 IDENTITY + "=" + identity,
                 "--v=" + options.verbosity());
     }

@@ -3,6 +3,8 @@ package io.jarnetes.launcher.directory;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.workers.WorkerFiles;
+import io.jarnetes.launcher.workers.WorkerRules;
 import io.jarnetes.text.Shell;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -96,7 +98,8 @@ public final class DataDirectory implements AutoCloseable {
         }
         try (Stream<Path> files = Files.list(dir)) {
             List<String> others =
-                    files.map(file -> String.valueOf(file.getFileName()))
+                    files.filter(file -> !isJoinFolder(file))
+                            .map(file -> String.valueOf(file.getFileName()))
                             // Logs are no obstacle: a first start that failed leaves them.
                             .filter(name -> !name.equals(DirectoryLock.FILE) && !name.equals(LOGS))
                             .sorted()
@@ -111,8 +114,14 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
+    /** Workers mount this folder, so Docker may have created it, and it must stay the same one. */
+    private static boolean isJoinFolder(Path file) {
+        return file.endsWith(WorkerFiles.JOIN) && Files.isDirectory(file);
+    }
+
     /** Fails if the options contradict what an earlier start has created. */
     public void check(UpOptions options) {
+        WorkerRules.check(options, remembered);
         if (fresh) {
             checkSpace(options.members());
             return;
@@ -165,7 +174,9 @@ public final class DataDirectory implements AutoCloseable {
         try {
             for (Path entry : entries()) {
                 String name = String.valueOf(entry.getFileName());
-                if (!name.equals(LOGS) && !name.equals(DirectoryLock.FILE)) {
+                if (!name.equals(LOGS)
+                        && !name.equals(DirectoryLock.FILE)
+                        && (made || !isJoinFolder(entry))) {
                     delete(entry);
                 }
             }

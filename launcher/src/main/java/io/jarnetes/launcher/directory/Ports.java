@@ -59,7 +59,10 @@ public record Ports(
             InetAddress loopback = InetAddress.getLoopbackAddress();
             return new Ports(
                     chooser.take(
-                            "kube-apiserver", bind, options.apiserverPort(), "--apiserver-port"),
+                            "kube-apiserver",
+                            BindAddress.of(options.apiserverBindAddress()).address(),
+                            options.apiserverPort(),
+                            "--apiserver-port"),
                     chooser.takeAll(
                             "etcd clients",
                             bind,

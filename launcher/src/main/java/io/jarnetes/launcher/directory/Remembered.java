@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.directory;
 
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.WorkerOptions;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
@@ -39,6 +40,12 @@ public final class Remembered {
     private static final String VERBOSITY = "v";
     private static final String TEMPORARY = "temporary";
     private static final String PROCESS = "process";
+    private static final String ADVERTISE_HOST = "advertise-host";
+    private static final String ADVERTISE_ADDRESS = "advertise-address";
+    private static final String EXTERNAL_WORKERS = "external-workers";
+    private static final String WORKERS = "workers";
+    private static final String WORKER_IMAGE = "worker-image";
+    private static final String ISOLATE_WORKERS = "isolate-workers";
 
     private final Path dir;
     private final boolean exists;
@@ -113,9 +120,34 @@ public final class Remembered {
                 values.getProperty(MEDIA_TYPE, usual.storageMediaType()),
                 number(VERBOSITY, usual.verbosity()),
                 Boolean.parseBoolean(values.getProperty(TEMPORARY)),
-                Stream.of(values.getProperty(SANS, "").split(","))
-                        .filter(san -> !san.isEmpty())
-                        .toList());
+                words(SANS),
+                workers());
+    }
+
+    /** The real workers of the last start. */
+    public WorkerOptions workers() {
+        return new WorkerOptions(
+                values.getProperty(ADVERTISE_HOST, ""),
+                values.getProperty(ADVERTISE_ADDRESS, ""),
+                words(EXTERNAL_WORKERS),
+                number(WORKERS, 0),
+                values.getProperty(WORKER_IMAGE, ""),
+                Boolean.parseBoolean(values.getProperty(ISOLATE_WORKERS)));
+    }
+
+    private void setWorkers(WorkerOptions workers) {
+        values.setProperty(ADVERTISE_HOST, workers.host());
+        values.setProperty(ADVERTISE_ADDRESS, workers.address());
+        values.setProperty(EXTERNAL_WORKERS, String.join(",", workers.external()));
+        values.setProperty(WORKERS, String.valueOf(workers.containers()));
+        values.setProperty(WORKER_IMAGE, workers.image());
+        values.setProperty(ISOLATE_WORKERS, String.valueOf(workers.isolated()));
+    }
+
+    private List<String> words(String key) {
+        return Stream.of(values.getProperty(key, "").split(","))
+                .filter(word -> !word.isEmpty())
+                .toList();
     }
 
     private int number(String key, int otherwise) {
@@ -166,6 +198,9 @@ public final class Remembered {
         values.setProperty(VERBOSITY, String.valueOf(options.verbosity()));
         values.setProperty(TEMPORARY, String.valueOf(options.temporary()));
         values.setProperty(PROCESS, ProcessId.current().text());
+        if (options.workers().enabled()) {
+            setWorkers(options.workers());
+        }
         Path part = dir.resolve(FILE + ".part");
         try (OutputStream out = Files.newOutputStream(part)) {
             values.store(out, "Settings that a restart keeps, and those of the last start.");

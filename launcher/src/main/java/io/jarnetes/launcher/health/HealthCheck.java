@@ -5,6 +5,8 @@ import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.components.CommandLines;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.workers.Worker;
+import io.jarnetes.launcher.workers.WorkerSupport;
 import io.jarnetes.pki.PkiDirectory;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -72,6 +74,10 @@ public final class HealthCheck {
             if (options.nodes() > 0) {
                 checks.add(() -> nodes(api));
             }
+            if (options.workers().enabled()) {
+                checks.add(() -> workerSupport(api));
+            }
+            options.workers().all().forEach(worker -> checks.add(() -> worker(api, worker)));
             return checks.stream()
                     .map(check -> CompletableFuture.supplyAsync(check, threads))
                     .toList()
@@ -136,6 +142,20 @@ public final class HealthCheck {
                 NONE,
                 ready > 0 ? version(api) : NONE,
                 NONE);
+    }
+
+    private static ComponentHealth workerSupport(ApiProbe api) {
+        boolean done = api.get(WorkerSupport.LAST_OBJECT).isPresent();
+        return new ComponentHealth(
+                WorkerSupport.NAME, done, done ? OK : "not ready", NONE, version(api), NONE);
+    }
+
+    private static ComponentHealth worker(ApiProbe api, Worker worker) {
+        JsonNode node = json(api.get("/api/v1/nodes/" + worker.name()).orElse("{}"));
+        boolean ready = NodeStatus.ready(node) && NodeStatus.kubeletAnswers(api, worker.name());
+        String health = ready ? OK : node.isEmpty() && api.answers() ? "not joined" : "not ready";
+        String version = node.at("/status/nodeInfo/kubeletVersion").asString(NONE);
+        return new ComponentHealth(worker.name(), ready, health, NONE, version, worker.host());
     }
 
     private static String version(ApiProbe api) {

@@ -8,6 +8,14 @@ final class NodeStatus {
 
     private NodeStatus() {}
 
+    /**
+     * A Node stays Ready for a while after its kubelet has gone, and is so before it can serve
+     * logs.
+     */
+    static boolean kubeletAnswers(ApiProbe api, String node) {
+        return api.get("/api/v1/nodes/" + node + "/proxy/healthz").isPresent();
+    }
+
     static boolean ready(String json) {
         return ready(new JsonMapper().readTree(json));
     }

@@ -4,6 +4,7 @@ import io.jarnetes.kubeclient.StoppedException;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.components.CommandLines;
+import io.jarnetes.launcher.workers.WorkerSupport;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -54,6 +55,10 @@ public final class Readiness {
         IntStream.range(0, options.nodes())
                 .mapToObj(i -> "node-" + i)
                 .forEach(node -> open.put(node, new Check("Ready", () -> nodeReady(node))));
+        if (options.workers().enabled()) {
+            String join = "workers join at " + lines.apiserverUrl(options.workers().host());
+            open.put(WorkerSupport.NAME, new Check(join, () -> exists(WorkerSupport.LAST_OBJECT)));
+        }
         // In a new cluster this is the last to become true.
         open.put(
                 "namespace default",

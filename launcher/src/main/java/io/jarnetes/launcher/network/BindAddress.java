@@ -55,6 +55,16 @@ public record BindAddress(InetAddress address) {
         return names;
     }
 
+    /** Whether a server on this machine can listen at this address. */
+    public boolean isUsable() {
+        try {
+            requireUsable();
+            return true;
+        } catch (UserException e) {
+            return false;
+        }
+    }
+
     /**
      * @throws UserException if no server can listen at this address
      */

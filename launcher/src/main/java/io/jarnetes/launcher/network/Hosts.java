@@ -20,6 +20,9 @@ public final class Hosts {
     private static final Pattern ADDRESS =
             Pattern.compile("[0-9]+(\\.[0-9]+){3}|[0-9A-Fa-f]*:[0-9A-Fa-f:.]+");
 
+    private static final Pattern NODE =
+            Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*");
+
     private Hosts() {}
 
     /**
@@ -36,11 +39,15 @@ public final class Hosts {
         }
     }
 
-    static boolean isName(String word) {
+    public static boolean isNodeName(String word) {
+        return word.length() <= LONGEST_NAME && NODE.matcher(word).matches();
+    }
+
+    public static boolean isName(String word) {
         return word.length() <= LONGEST_NAME && NAME.matcher(word).matches();
     }
 
-    static boolean isAddress(String word) {
+    public static boolean isAddress(String word) {
         try {
             return ADDRESS.matcher(word).matches() && InetAddress.ofLiteral(word) != null;
         } catch (IllegalArgumentException e) {

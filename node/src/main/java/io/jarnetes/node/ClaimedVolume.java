@@ -10,16 +10,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Builds the PersistentVolume for a claim, like a provisioner of local directories. The directory
- * is never created, because nothing runs on simulated nodes that could write to it.
- */
-final class SimulatedVolume {
+/** Builds the PersistentVolume for a claim, like a provisioner of local directories. */
+final class ClaimedVolume {
 
-    private static final String DIRECTORY = "/var/lib/jarnetes/volumes/";
+    static final String DIRECTORY = "/var/lib/jarnetes/volumes/";
     private static final String HOST_NAME = "kubernetes.io/hostname";
 
-    private SimulatedVolume() {}
+    private ClaimedVolume() {}
 
     /** The name that external provisioners give to the volume of a claim. */
     static String name(KubeObject claim) {
@@ -45,15 +42,7 @@ final class SimulatedVolume {
                         "storageClassName",
                         storageClass.name(),
                         "volumeMode",
-                        claim.volumeMode(),
-                        "hostPath",
-                        Json.of(
-                                "path",
-                                DIRECTORY
-                                        + String.join(
-                                                "_", name(claim), claim.namespace(), claim.name()),
-                                "type",
-                                "DirectoryOrCreate"));
+                        claim.volumeMode());
         String attributes = claim.volumeAttributesClassName();
         Trees.putUnlessEmpty(spec, "volumeAttributesClassName", attributes);
         if (!storageClass.mountOptions().isEmpty()) {
@@ -68,7 +57,7 @@ final class SimulatedVolume {
                         "name",
                         name(claim),
                         "annotations",
-                        Json.of(VolumeRules.PROVISIONED_BY, VolumeProvisioner.NAME)),
+                        Json.of(VolumeRules.PROVISIONED_BY, storageClass.provisioner())),
                 "spec",
                 spec);
     }

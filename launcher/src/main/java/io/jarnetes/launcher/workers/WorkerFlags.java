@@ -1,0 +1,85 @@
+package io.jarnetes.launcher.workers;
+
+import io.jarnetes.base.flags.Flag;
+import io.jarnetes.launcher.WorkerOptions;
+import io.jarnetes.launcher.commands.OwnCommand;
+import io.jarnetes.launcher.commands.OwnFlags;
+import io.jarnetes.launcher.network.Hosts;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.net.dial.DialRules;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+
+/**
+ * The flags of {@code up} for real workers. Those that aren't given stay as they were last time.
+ */
+public final class WorkerFlags {
+
+    private final Flag<String> advertise;
+    private final Flag<List<String>> external;
+
+    public WorkerFlags(OwnFlags flags) {
+        advertise =
+                flags.string(
+                        "advertise-address",
+                        "",
+                        "Set the cluster up for real workers that you start yourself, and that"
+                                + " reach this machine at this IPv4 address or name.");
+        external =
+                flags.strings(
+                        "external-workers",
+                        List.of(),
+                        "Workers that you start yourself, as NAME=ADDRESS or as a NAME that"
+                                + " resolves; their serving certificates are approved.");
+    }
+
+    /**
+     * @param before the workers of the last start
+     */
+    public WorkerOptions options(WorkerOptions before) {
+        List<String> others = OwnCommand.chosen(external, before.external());
+        others.forEach(Worker::parse);
+        String host = OwnCommand.chosen(advertise, before.host());
+        if (host.isEmpty() && !others.isEmpty()) {
+            throw new UserException(
+                    "--external-workers needs --advertise-address, at which they reach this machine");
+        }
+        return host.isEmpty()
+                ? WorkerOptions.NONE
+                : new WorkerOptions(host, resolve(host), others, 0, "", false);
+    }
+
+    private static String resolve(String host) {
+        if (!Hosts.isName(host) && !Hosts.isAddress(host)) {
+            throw badAddress(host, "neither a DNS name nor an IP address");
+        }
+        try {
+            return DialRules.lookUp(host, 0).stream()
+                    .map(InetSocketAddress::getAddress)
+                    .filter(WorkerFlags::podsCanReach)
+                    .findFirst()
+                    .orElseThrow(() ->
+                            badAddress(
+                                    host,
+                                    "must be an IPv4 address of this machine that other machines can reach"))
+                    .getHostAddress();
+        } catch (IOException e) {
+            throw badAddress(host, "no such host");
+        }
+    }
+
+    private static boolean podsCanReach(InetAddress address) {
+        return address instanceof Inet4Address
+                && !address.isLoopbackAddress()
+                && !address.isAnyLocalAddress()
+                && !address.isLinkLocalAddress()
+                && !address.isMulticastAddress();
+    }
+
+    static UserException badAddress(String host, String why) {
+        return new UserException("--advertise-address %s: %s".formatted(host, why));
+    }
+}

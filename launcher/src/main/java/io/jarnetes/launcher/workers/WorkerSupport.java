@@ -1,0 +1,99 @@
+package io.jarnetes.launcher.workers;
+
+import io.jarnetes.base.Invocation;
+import io.jarnetes.base.ServerTime;
+import io.jarnetes.base.Supervisor;
+import io.jarnetes.base.flags.Flag;
+import io.jarnetes.base.log.KlogLog;
+import io.jarnetes.base.log.Log;
+import io.jarnetes.kubeclient.ApiClient;
+import io.jarnetes.kubeclient.ApiException;
+import io.jarnetes.launcher.commands.OwnCommand;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.net.kubeconfig.KubeConfig;
+import io.jarnetes.node.VolumeProvisioner;
+import io.jarnetes.pki.JoinFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * {@code jarnetes worker-support}: the component that does what kubeadm and add-ons do elsewhere.
+ */
+public final class WorkerSupport extends OwnCommand {
+
+    public static final String NAME = "worker-support";
+
+    /** The last object that a new cluster gets. */
+    public static final String LAST_OBJECT =
+            "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/storage-provisioner";
+
+    private static final String USAGE =
+            """
+            Usage: jarnetes worker-support --kubeconfig FILE --join-dir DIR [--workers NAME=ADDRESS,...]
+
+            A component of `up` for real workers. It creates the bootstrap token, roles and CoreDNS,
+            approves the workers' serving certificates, and provisions volumes.
+            """;
+
+    private static final long PAUSE_NANOS = 250_000_000;
+
+    private final Flag<String> kubeconfig =
+            flags.string("kubeconfig", "", "An administrator's kubeconfig.");
+    private final Flag<String> joinDir =
+            flags.string("join-dir", "", "The folder `join` of the data directory.");
+    private final Flag<List<String>> workers =
+            flags.strings("workers", List.of(), "Workers whose serving certificates are approved.");
+
+    public WorkerSupport() {
+        super(NAME, USAGE);
+    }
+
+    @Override
+    protected int run(Invocation invocation, List<String> words) throws IOException {
+        flagsOnly(words);
+        if (kubeconfig.get().isEmpty() || joinDir.get().isEmpty()) {
+            throw new UserException("`worker-support` needs --kubeconfig and --join-dir");
+        }
+        List<Worker> known = workers.get().stream().map(Worker::parse).toList();
+        Log log = new KlogLog(invocation.err(), false, 0, "workers.go:1");
+        KubeConfig config = KubeConfig.load(Path.of(kubeconfig.get()), log);
+        CompletableFuture<Void> failed = new CompletableFuture<>();
+        Supervisor supervisor = new Supervisor(log, failed::completeExceptionally);
+        ServerTime time = invocation.time();
+        try (ApiClient client = ApiClient.connect(config, NAME);
+                ServingApprover approver =
+                        new ServingApprover(client, known, time, log, supervisor);
+                VolumeProvisioner volumes =
+                        VolumeProvisioner.forWorkers(config, time, log, supervisor)) {
+            if (install(client, invocation.stop(), log)) {
+                approver.start();
+                volumes.start();
+                CompletableFuture.anyOf(failed, invocation.stop()).join();
+            }
+        }
+        return 0;
+    }
+
+    /** Tries until it has succeeded; returns false if it is stopped before. */
+    private boolean install(ApiClient client, CompletableFuture<Void> stop, Log log)
+            throws IOException {
+        String lastError = "";
+        while (!stop.isDone()) {
+            try {
+                ClusterObjects.install(client, new JoinFiles(Path.of(joinDir.get())));
+                log.info("Workers can join");
+                return true;
+            } catch (ApiException e) {
+                if (!lastError.equals(e.getMessage())) {
+                    lastError = String.valueOf(e.getMessage());
+                    log.info("Can't set the cluster up yet", "err", lastError);
+                }
+                LockSupport.parkNanos(PAUSE_NANOS);
+            }
+        }
+        return false;
+    }
+}
