@@ -2,6 +2,8 @@ package io.jarnetes.controllermanager;
 
 import io.jarnetes.controllermanager.admissionpolicy.PolicyStatus;
 import io.jarnetes.controllermanager.autoscaling.HorizontalAutoscaler;
+import io.jarnetes.controllermanager.bootstrap.BootstrapSigner;
+import io.jarnetes.controllermanager.bootstrap.TokenCleaner;
 import io.jarnetes.controllermanager.certificates.CertificateControllers;
 import io.jarnetes.controllermanager.clusterrole.ClusterRoleAggregation;
 import io.jarnetes.controllermanager.daemonset.DaemonSetController;
@@ -16,6 +18,7 @@ import io.jarnetes.controllermanager.job.CronJobController;
 import io.jarnetes.controllermanager.job.JobController;
 import io.jarnetes.controllermanager.namespace.NamespaceController;
 import io.jarnetes.controllermanager.node.NodeTtl;
+import io.jarnetes.controllermanager.nodeipam.NodeIpam;
 import io.jarnetes.controllermanager.nodelifecycle.NodeLifecycleController;
 import io.jarnetes.controllermanager.nodelifecycle.TaintEviction;
 import io.jarnetes.controllermanager.podgc.PodGarbageCollector;
@@ -58,10 +61,6 @@ final class Catalog {
     /** Names of upstream's controllers that don't exist here; naming one isn't an error. */
     static final Set<String> UPSTREAM_ONLY =
             Set.of(
-                    "bootstrap-signer-controller",
-                    "bootstrapsigner",
-                    "token-cleaner-controller",
-                    "tokencleaner",
                     "service-lb-controller",
                     "service",
                     "node-route-controller",
@@ -78,8 +77,6 @@ final class Catalog {
                     "legacy-service-account-token-cleaner",
                     "resourceclaim-controller",
                     "resource-claim-controller",
-                    "node-ipam-controller",
-                    "nodeipam",
                     "kube-apiserver-serving-clustertrustbundle-publisher-controller",
                     "podcertificaterequest-cleaner-controller",
                     "podgroup-protection-controller",
@@ -120,6 +117,13 @@ final class Catalog {
                         "endpointslice-mirroring-controller",
                         "endpointslicemirroring",
                         EndpointSliceMirroring::start),
+                entry("node-ipam-controller", "nodeipam", NodeIpam::start),
+                new Entry(
+                        "bootstrap-signer-controller",
+                        "bootstrapsigner",
+                        false,
+                        BootstrapSigner::start),
+                new Entry("token-cleaner-controller", "tokencleaner", false, TokenCleaner::start),
                 entry("node-lifecycle-controller", "nodelifecycle", NodeLifecycleController::start),
                 entry("taint-eviction-controller", "taint-eviction", TaintEviction::start),
                 entry("pod-garbage-collector-controller", "podgc", PodGarbageCollector::start),

@@ -7,6 +7,7 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.controllermanager.framework.Controller;
 import io.jarnetes.controllermanager.framework.ControllerContext;
 import io.jarnetes.controllermanager.framework.Tunable;
+import io.jarnetes.controllermanager.nodeipam.NodeIpam;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.EventRecorder;
@@ -104,10 +105,11 @@ public final class ControllerManager implements AutoCloseable {
     /**
      * Starts a manager and returns at once.
      *
-     * @throws IOException if credentials or the serving address can't be used
+     * @throws IOException if credentials, address ranges or the serving address can't be used
      */
     public static ControllerManager start(ControllerManagerConfig config, ServerTime time, Log log)
             throws IOException {
+        checkRanges(config);
         ControllerManager manager = new ControllerManager(config, time, log);
         manager.thread.start();
         return manager;
@@ -178,15 +180,32 @@ public final class ControllerManager implements AutoCloseable {
                 client, EventRecorder.Style.CORE, NAME, identity, clock, log, supervisor);
     }
 
-    private boolean enabled(Catalog.Entry entry) {
-        boolean collects = config.settings().get(Tunable.GARBAGE_COLLECTOR);
-        return Catalog.enabled(entry, config.controllers())
-                && (collects || !entry.alias().equals("garbagecollector"));
+    private static boolean enabled(Catalog.Entry entry, ControllerManagerConfig config) {
+        boolean switchedOn =
+                switch (entry.alias()) {
+                    case "garbagecollector" -> config.settings().get(Tunable.GARBAGE_COLLECTOR);
+                    case "nodeipam" -> config.settings().get(Tunable.ALLOCATE_NODE_CIDRS);
+                    default -> true;
+                };
+        return switchedOn && Catalog.enabled(entry, config.controllers());
+    }
+
+    /** Controllers start only after the election, which would be late for an error in flags. */
+    private static void checkRanges(ControllerManagerConfig config) throws IOException {
+        try {
+            if (Catalog.entries().stream()
+                    .anyMatch(
+                            entry -> entry.alias().equals("nodeipam") && enabled(entry, config))) {
+                NodeIpam.check(config.settings());
+            }
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     private void startControllers() throws InterruptedException {
         for (Catalog.Entry entry : Catalog.entries()) {
-            if (enabled(entry)) {
+            if (enabled(entry, config)) {
                 synchronized (controllers) {
                     if (closed) {
                         return;

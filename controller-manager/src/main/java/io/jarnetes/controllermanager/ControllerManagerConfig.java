@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param controllers as {@code --controllers}: names, {@code -name}, {@code *}
  * @param useServiceAccountCredentials whether each controller acts as its own service account
  * @param serving health and metrics over HTTPS; null for none
- * @param settings of single controllers
+ * @param settings the flags that single controllers read
  */
 public record ControllerManagerConfig(
         KubeConfig kubeconfig,

@@ -148,6 +148,7 @@ public final class KubeControllerManager implements Program {
                 case Integer number -> flags.integer(name, number, tunable.usage());
                 case Double number -> flags.number(name, number, tunable.usage());
                 case Duration duration -> flags.duration(name, duration, tunable.usage());
+                case String text -> flags.string(name, text, tunable.usage());
                 case Boolean bool -> flags.bool(name, bool, tunable.usage());
                 default ->
                         throw new IllegalArgumentException("unsupported type of flag: " + tunable);
@@ -156,9 +157,7 @@ public final class KubeControllerManager implements Program {
 
         private void ignoreOthers() {
             common.ignoreStrings(
-                    "cluster-cidr",
                     "leader-migration-config",
-                    "cidr-allocator-type",
                     "cloud-config",
                     "cloud-provider",
                     "cluster-name",
@@ -173,10 +172,6 @@ public final class KubeControllerManager implements Program {
                     "horizontal-pod-autoscaler-initial-readiness-delay",
                     "horizontal-pod-autoscaler-tolerance",
                     "legacy-service-account-token-clean-up-period",
-                    "node-cidr-mask-size",
-                    "node-cidr-mask-size-ipv4",
-                    "node-cidr-mask-size-ipv6",
-                    "service-cluster-ip-range",
                     "flex-volume-plugin-dir",
                     "pv-recycler-increment-timeout-nfs",
                     "pv-recycler-minimum-timeout-hostpath",
@@ -188,7 +183,6 @@ public final class KubeControllerManager implements Program {
                     "concurrent-device-taint-eviction-syncs",
                     "concurrent-resourceclaim-syncs");
             common.ignoreBooleans(
-                    "allocate-node-cidrs",
                     "enable-leader-migration",
                     "configure-cloud-routes",
                     "disable-attach-detach-reconcile-sync",

@@ -31,4 +31,11 @@ class CatalogTest {
         assertThat(Catalog.unknown(List.of("*", "-tokencleaner", "bogus", "deployment")))
                 .containsExactly("bogus");
     }
+
+    @Test
+    void theControllersOfBootstrapTokensMustBeNamed() {
+        String[] both = {"bootstrap-signer-controller", "token-cleaner-controller"};
+        assertThat(names("*")).doesNotContain(both);
+        assertThat(names("*", "bootstrapsigner", "tokencleaner")).contains(both);
+    }
 }

@@ -42,6 +42,42 @@ public record Tunable<T>(String flag, T initial, String usage) {
                     Duration.ofSeconds(15),
                     "How often autoscalers check the number of replicas");
 
+    public static final Tunable<Boolean> ALLOCATE_NODE_CIDRS =
+            new Tunable<>(
+                    "allocate-node-cidrs",
+                    false,
+                    "Give each node a part of --cluster-cidr for its pods");
+    public static final Tunable<String> CLUSTER_CIDR =
+            new Tunable<>(
+                    "cluster-cidr",
+                    "",
+                    "Address range of all pods, or two for dual stack; for --allocate-node-cidrs");
+    public static final Tunable<String> SERVICE_RANGE =
+            new Tunable<>(
+                    "service-cluster-ip-range",
+                    "",
+                    "Address ranges of Services, which --allocate-node-cidrs leaves out");
+    public static final Tunable<String> CIDR_ALLOCATOR =
+            new Tunable<>(
+                    "cidr-allocator-type",
+                    "RangeAllocator",
+                    "How nodes get their ranges; there is only the default");
+    public static final Tunable<Integer> NODE_MASK =
+            new Tunable<>(
+                    "node-cidr-mask-size",
+                    0,
+                    "Prefix length of a node's range in a cluster with one IP family");
+    public static final Tunable<Integer> NODE_MASK_IPV4 =
+            new Tunable<>(
+                    "node-cidr-mask-size-ipv4",
+                    0,
+                    "Prefix length of a node's IPv4 range; 24 if unset");
+    public static final Tunable<Integer> NODE_MASK_IPV6 =
+            new Tunable<>(
+                    "node-cidr-mask-size-ipv6",
+                    0,
+                    "Prefix length of a node's IPv6 range; 64 if unset");
+
     public static final Tunable<Duration> ENDPOINTS_BATCH =
             batch("endpoint-updates-batch-period", "Endpoints");
     public static final Tunable<Duration> ENDPOINT_SLICE_BATCH =
@@ -143,6 +179,13 @@ public record Tunable<T>(String flag, T initial, String usage) {
                     POLICY_STATUS_SYNCS,
                     AUTOSCALER_SYNCS,
                     AUTOSCALER_PERIOD,
+                    ALLOCATE_NODE_CIDRS,
+                    CLUSTER_CIDR,
+                    SERVICE_RANGE,
+                    CIDR_ALLOCATOR,
+                    NODE_MASK,
+                    NODE_MASK_IPV4,
+                    NODE_MASK_IPV6,
                     ENDPOINTS_BATCH,
                     ENDPOINT_SLICE_BATCH,
                     ENDPOINTS_PER_SLICE,

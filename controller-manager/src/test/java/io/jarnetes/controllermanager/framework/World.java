@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -98,6 +99,22 @@ public final class World implements AutoCloseable {
     public static final Settings SETTINGS =
             new Settings(
                     null, null, null, Duration.ofDays(365), null, Duration.ofSeconds(50), 12_500);
+
+    /** A world with these values of {@link Tunable} flags, by their names. */
+    public static World tuned(Map<String, Object> flags) {
+        return new World(
+                1,
+                new Settings(
+                        null,
+                        null,
+                        null,
+                        SETTINGS.signingDuration(),
+                        null,
+                        SETTINGS.nodeMonitorGracePeriod(),
+                        SETTINGS.terminatedPodThreshold(),
+                        flags,
+                        Map.of()));
+    }
 
     public World start(Controller.Starter... starters) {
         for (Controller.Starter starter : starters) {

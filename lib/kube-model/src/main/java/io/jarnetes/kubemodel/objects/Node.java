@@ -44,4 +44,9 @@ public final class Node extends KubeObject {
     public boolean ready() {
         return conditionTrue("Ready");
     }
+
+    /** The address ranges of its Pods, one for each IP family. */
+    public List<String> podCidrs() {
+        return Trees.texts(tree(), "spec", "podCIDRs");
+    }
 }

@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.admission;
 
 import io.jarnetes.apiserver.server.authentication.UserInfo;
-import io.jarnetes.apiserver.server.registry.validation.NameRules;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;

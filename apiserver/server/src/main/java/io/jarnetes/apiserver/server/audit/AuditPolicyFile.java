@@ -2,12 +2,12 @@ package io.jarnetes.apiserver.server.audit;
 
 import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.base.FieldTypes;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.authorization;
 
 import io.jarnetes.apiserver.server.authentication.UserInfo;
-import io.jarnetes.apiserver.server.registry.validation.NameRules;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
 
 /** The ways to act as another user, in the order in which they are tried (KEP-5284). */

@@ -2,9 +2,9 @@ package io.jarnetes.apiserver.server.bootstrap;
 
 import io.jarnetes.apiserver.schema.ApiGroup;
 import io.jarnetes.apiserver.schema.ResourceTable;
-import io.jarnetes.apiserver.server.registry.services.AddressRange;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Lease;
+import io.jarnetes.kubemodel.syntax.AddressRange;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package io.jarnetes.apiserver.server.endpoints;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.registry.selectors.FieldSelector;
-import io.jarnetes.apiserver.server.registry.selectors.SelectorException;
 import io.jarnetes.apiserver.server.storage.StoredObject;
+import io.jarnetes.kubemodel.syntax.SelectorException;
 import java.util.List;
 
 /** get, list, watch. */

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.formats;
 
-import io.jarnetes.apiserver.server.registry.validation.NameRules;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import io.jarnetes.text.GoIp;
 import io.jarnetes.text.GoTimestamp;
 import io.jarnetes.text.GoTimestamp.Layout;

@@ -10,7 +10,7 @@ import io.jarnetes.apiserver.server.authorization.Authorizer;
 import io.jarnetes.apiserver.server.authorization.Decision;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import io.jarnetes.apiserver.server.cel.values.Opaque;
-import io.jarnetes.apiserver.server.registry.validation.NameRules;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
 
 /** Checks what the user of a request may do: {@code authorizer.group('').resource('pods')...}. */

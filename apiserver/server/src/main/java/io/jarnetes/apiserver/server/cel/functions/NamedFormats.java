@@ -7,7 +7,7 @@ import dev.cel.common.types.CelType;
 import dev.cel.common.types.OptionalType;
 import io.jarnetes.apiserver.server.cel.values.Opaque;
 import io.jarnetes.apiserver.server.formats.StringFormats;
-import io.jarnetes.apiserver.server.registry.validation.NameRules;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import io.jarnetes.text.GoUrl;
 import java.util.LinkedHashMap;
 import java.util.List;

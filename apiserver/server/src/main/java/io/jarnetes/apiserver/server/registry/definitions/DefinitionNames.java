@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.registry.definitions;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
 import java.util.Locale;
 import tools.jackson.databind.JsonNode;

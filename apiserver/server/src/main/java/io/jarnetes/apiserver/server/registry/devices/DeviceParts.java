@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.registry.devices;
 
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.registry.volumes.VolumeDrivers;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

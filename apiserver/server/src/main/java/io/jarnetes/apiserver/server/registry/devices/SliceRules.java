@@ -6,9 +6,9 @@ import static io.jarnetes.apiserver.server.registry.devices.DeviceParts.part;
 import static io.jarnetes.apiserver.server.registry.devices.DeviceParts.set;
 
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.registry.validation.NodeSelectorRules;
 import io.jarnetes.apiserver.server.registry.volumes.VolumeDrivers;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,11 +2,11 @@ package io.jarnetes.apiserver.server.registry.networking;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.Strategy;
-import io.jarnetes.apiserver.server.registry.services.AddressRange;
 import io.jarnetes.apiserver.server.registry.validation.AddressRules;
 import io.jarnetes.apiserver.server.registry.validation.AddressWarnings;
-import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
+import io.jarnetes.kubemodel.syntax.AddressRange;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

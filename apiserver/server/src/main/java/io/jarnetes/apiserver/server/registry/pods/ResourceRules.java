@@ -2,10 +2,10 @@ package io.jarnetes.apiserver.server.registry.pods;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.kubemodel.PodResources;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

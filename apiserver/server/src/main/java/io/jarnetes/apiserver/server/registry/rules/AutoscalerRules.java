@@ -2,8 +2,8 @@ package io.jarnetes.apiserver.server.registry.rules;
 
 import io.jarnetes.apiserver.server.registry.pods.PodParts;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.kubemodel.Quantity;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 

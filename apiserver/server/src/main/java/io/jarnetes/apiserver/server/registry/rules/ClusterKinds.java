@@ -5,7 +5,7 @@ import io.jarnetes.apiserver.server.registry.validation.AddressRules;
 import io.jarnetes.apiserver.server.registry.validation.DomainPaths;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
-import io.jarnetes.apiserver.server.registry.validation.NameRules;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 

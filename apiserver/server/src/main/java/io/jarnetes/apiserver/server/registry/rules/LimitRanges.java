@@ -2,9 +2,9 @@ package io.jarnetes.apiserver.server.registry.rules;
 
 import io.jarnetes.apiserver.server.registry.pods.PodParts;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Quantity;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.registry.rules;
 
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.registry.selectors;
 
+import io.jarnetes.kubemodel.syntax.SelectorException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.registry.selectors;
 
+import io.jarnetes.kubemodel.syntax.SelectorException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.registry.services;
 
+import io.jarnetes.kubemodel.syntax.AddressRange;
 import java.util.List;
 
 /**

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.registry.validation;
 
+import io.jarnetes.kubemodel.syntax.IpAddress;
 import io.jarnetes.text.GoQuote;
 import java.math.BigInteger;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.registry.validation;
 
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.registry.validation;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
 
 /** The rule for names such as {@code example.com/tenant}. */

@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Quantity;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,8 @@
 package io.jarnetes.apiserver.server.registry.validation;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.kubemodel.syntax.IpAddress;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 

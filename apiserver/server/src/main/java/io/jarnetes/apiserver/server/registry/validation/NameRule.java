@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.registry.validation;
 
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
 
 /** The rules for the names of a kind's objects. */

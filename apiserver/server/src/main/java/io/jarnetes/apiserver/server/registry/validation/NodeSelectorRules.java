@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.registry.validation;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 

@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.registry.validation;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 

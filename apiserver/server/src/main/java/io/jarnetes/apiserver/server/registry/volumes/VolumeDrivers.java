@@ -2,8 +2,8 @@ package io.jarnetes.apiserver.server.registry.volumes;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.apiserver.server.registry.validation.PathRules;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -2,7 +2,7 @@ package io.jarnetes.apiserver.server.registry.workloads;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.registry.validation.NameRules;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import io.jarnetes.text.GoQuote;
 import java.util.HashSet;
 import java.util.List;

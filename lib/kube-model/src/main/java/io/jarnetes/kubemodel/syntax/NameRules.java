@@ -1,4 +1,4 @@
-package io.jarnetes.apiserver.server.registry.validation;
+package io.jarnetes.kubemodel.syntax;
 
 import java.util.ArrayList;
 import java.util.List;

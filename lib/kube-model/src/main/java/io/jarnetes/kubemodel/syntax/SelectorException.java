@@ -1,4 +1,4 @@
-package io.jarnetes.apiserver.server.registry.selectors;
+package io.jarnetes.kubemodel.syntax;
 
 /** A selector can't be parsed; the message is upstream's, for a 400. */
 public final class SelectorException extends Exception {

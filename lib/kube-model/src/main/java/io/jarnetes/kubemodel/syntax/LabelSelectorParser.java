@@ -1,6 +1,5 @@
-package io.jarnetes.apiserver.server.registry.selectors;
+package io.jarnetes.kubemodel.syntax;
 
-import io.jarnetes.apiserver.server.registry.validation.NameRules;
 import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.Requirement;
 import io.jarnetes.kubemodel.Requirement.Operator;

@@ -1,4 +1,4 @@
-package io.jarnetes.apiserver.server.registry.validation;
+package io.jarnetes.kubemodel.syntax;
 
 import io.jarnetes.text.GoIp;
 import java.math.BigInteger;

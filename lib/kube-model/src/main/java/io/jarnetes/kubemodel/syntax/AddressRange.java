@@ -1,10 +1,9 @@
-package io.jarnetes.apiserver.server.registry.services;
+package io.jarnetes.kubemodel.syntax;
 
-import io.jarnetes.apiserver.server.registry.validation.IpAddress;
 import java.math.BigInteger;
 
 /**
- * A CIDR of Service addresses. The first address (and for IPv4 the last) is never allocated.
+ * A CIDR. Services never get its first address, nor for IPv4 its last.
  *
  * @param base the network's address as a number
  * @param bits 32 or 128
@@ -18,12 +17,15 @@ public record AddressRange(BigInteger base, int bits, int prefixLength) {
     public static AddressRange parse(String cidr) {
         int slash = cidr.indexOf('/');
         byte[] address = slash < 0 ? null : IpAddress.bytes(cidr.substring(0, slash));
-        if (address == null) {
+        String digits = cidr.substring(slash + 1);
+        if (address == null
+                || !digits.matches("0*\\d{1,3}")
+                || Integer.parseInt(digits) > address.length * 8) {
             throw new IllegalArgumentException(
-                    "a service cluster IP range must be a CIDR such as 10.0.0.0/24, not " + cidr);
+                    "an IP range must be a CIDR such as 10.0.0.0/24, not " + cidr);
         }
         int bits = address.length * 8;
-        int length = Integer.parseInt(cidr.substring(slash + 1));
+        int length = Integer.parseInt(digits);
         BigInteger number = new BigInteger(1, address);
         BigInteger base = number.shiftRight(bits - length).shiftLeft(bits - length);
         return new AddressRange(base, bits, length);
@@ -34,7 +36,7 @@ public record AddressRange(BigInteger base, int bits, int prefixLength) {
         return bits == 32 ? "IPv4" : "IPv6";
     }
 
-    boolean contains(byte[] address) {
+    public boolean contains(byte[] address) {
         return address.length * 8 == bits
                 && new BigInteger(1, address)
                         .shiftRight(bits - prefixLength)
@@ -45,7 +47,7 @@ public record AddressRange(BigInteger base, int bits, int prefixLength) {
      * Whether an address can be allocated: it is in the range, and isn't the network's own or, for
      * IPv4, the last one.
      */
-    boolean gives(byte[] address) {
+    public boolean gives(byte[] address) {
         if (!contains(address)) {
             return false;
         }
@@ -61,14 +63,24 @@ public record AddressRange(BigInteger base, int bits, int prefixLength) {
                 && other.base.shiftRight(shift).equals(base.shiftRight(shift));
     }
 
+    /** The number of the first address after the range. */
+    public BigInteger end() {
+        return base.add(BigInteger.ONE.shiftLeft(bits - prefixLength));
+    }
+
+    /** Whether both have an address in common. */
+    public boolean overlaps(AddressRange other) {
+        return equals(other) || strictlyContains(other) || other.strictlyContains(this);
+    }
+
     /** The number of addresses that can be allocated. */
-    BigInteger size() {
+    public BigInteger size() {
         BigInteger all = BigInteger.ONE.shiftLeft(bits - prefixLength);
         return all.subtract(BigInteger.valueOf(bits == 32 ? 2 : 1)).max(BigInteger.ZERO);
     }
 
     /** The address at an index; 0 is the first one that can be allocated. */
-    String at(BigInteger index) {
+    public String at(BigInteger index) {
         return IpAddress.text(IpAddress.bytes(base.add(BigInteger.ONE).add(index), bits));
     }
 
