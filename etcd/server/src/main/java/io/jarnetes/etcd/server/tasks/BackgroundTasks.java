@@ -27,6 +27,7 @@ public final class BackgroundTasks implements MemberEvents, AutoCloseable {
     private final Log log;
     private final Timers timers;
     private final WatcherSync watchers;
+    private final LoginWarmUp logins;
     private ServerTime.@Nullable Following following;
 
     public BackgroundTasks(
@@ -45,6 +46,12 @@ public final class BackgroundTasks implements MemberEvents, AutoCloseable {
         this.log = log;
         this.timers = new Timers(member.runtime().loops().next(), member.supervisor());
         this.watchers = new WatcherSync(member, timers);
+        this.logins =
+                new LoginWarmUp(
+                        () -> member.stores().auth().isAuthEnabled(),
+                        timers.unlessClosed(
+                                "warm-up of logins", () -> member.stores().auth().warmUp()),
+                        member.runtime().background());
     }
 
     public void start() {
@@ -109,6 +116,7 @@ public final class BackgroundTasks implements MemberEvents, AutoCloseable {
     public void applied() {
         watchers.checkSoon();
         storageVersion.checkIfChanged();
+        logins.check();
     }
 
     /** Serves the new watcher at once, without waiting for the next round. */

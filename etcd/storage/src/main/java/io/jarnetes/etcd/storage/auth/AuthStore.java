@@ -32,6 +32,7 @@ public final class AuthStore {
     private final boolean rootRoleIsAll;
     private AuthBucket bucket;
     private volatile AuthState state;
+    private volatile boolean loginSeen;
 
     private AuthStore(
             Backend backend, TokenProvider tokens, int bcryptCost, boolean rootRoleIsAll) {
@@ -153,10 +154,22 @@ public final class AuthStore {
         if (user.noPassword()) {
             throw new AuthException(Code.NO_PASSWORD_USER);
         }
+        loginSeen = true;
         if (!passwords.matches(password, user.passwordHash())) {
             throw new AuthException(Code.AUTH_FAILED);
         }
         return now.revision();
+    }
+
+    /**
+     * Runs the slow code of a login, so that the JVM compiles it. Any thread may call this. It does
+     * nothing once a real login has begun, which needs the processor more.
+     */
+    public void warmUp() {
+        if (!loginSeen) {
+            Passwords.warmUp();
+            tokens.warmUp();
+        }
     }
 
     /** The part of a login's token that the proposer generates. */

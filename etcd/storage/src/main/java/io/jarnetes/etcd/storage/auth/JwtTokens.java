@@ -91,6 +91,13 @@ final class JwtTokens implements TokenProvider {
     }
 
     @Override
+    public void warmUp() {
+        if (signer != null) {
+            info(assign("", 0, "", 0), 0);
+        }
+    }
+
+    @Override
     public long requiredIndex(String token) {
         return 0;
     }

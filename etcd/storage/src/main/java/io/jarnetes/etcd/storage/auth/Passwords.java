@@ -22,6 +22,12 @@ public final class Passwords {
         this.cost = cost < MIN_COST || cost > MAX_COST ? DEFAULT_COST : cost;
     }
 
+    /** Hashes and checks a password at the lowest cost, which runs the same code as any other. */
+    static void warmUp() {
+        Passwords cheap = new Passwords(MIN_COST);
+        cheap.matches("warm-up", cheap.bcrypt("warm-up"));
+    }
+
     /** Base64 of the hash. */
     String hash(String password) {
         return Base64.getEncoder().encodeToString(bcrypt(password));

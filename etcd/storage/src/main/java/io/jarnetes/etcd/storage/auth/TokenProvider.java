@@ -32,4 +32,7 @@ public interface TokenProvider {
 
     /** Invalidates a user's tokens. */
     void invalidateUser(String username);
+
+    /** Does the slow work of a login, if there is any, without giving anybody a token. */
+    default void warmUp() {}
 }

@@ -51,6 +51,8 @@ class JwtTokensTest {
         TokenProvider signing =
                 parse("jwt,sign-method=" + method + ",priv-key=" + own + ",pub-key=" + shown);
         TokenProvider verifying = parse("jwt,sign-method=" + method + ",pub-key=" + shown);
+        signing.warmUp();
+        verifying.warmUp();
 
         String token = signing.assign("", 1, "alice", 7);
         assertThat(verifying.info(token, 1)).isEqualTo(new AuthInfo("alice", 7));
