@@ -29,13 +29,13 @@ RUN top=/src; . hack/lib/java; . hack/lib/build; . hack/lib/bundle; need_java; b
 FROM ${JARNETES_BASE}
 RUN apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
-      curl docker-cli jq kubectl less nano openssl procps socat \
+      ca-certificates curl docker-cli jq kubectl less nano openssl procps socat \
  && rm -rf /var/lib/apt/lists/* /var/cache/apt/*
 COPY --from=build /opt/jarnetes /opt/jarnetes
 COPY --from=sources /lab /opt/lab
 # A member without a volume writes to one of these folders, whichever user it runs as.
 RUN for program in /opt/jarnetes/bin/*; do ln -s /opt/lab/start "/usr/local/bin/${program##*/}"; done \
- && ln -s /opt/lab/member /usr/bin/kubectl /usr/local/bin/ && ln -s /opt/lab/health /opt/lab/start /opt/ \
+ && ln -s /opt/lab/helm /opt/lab/member /usr/bin/kubectl /usr/local/bin/ && ln -s /opt/lab/health /opt/lab/start /opt/ \
  && mkdir -p -m 1777 /data /etcd-data /etcd_data /var/lib/etcd && mkdir /var/lib/kubernetes
 WORKDIR /data
 # The limits are for a busy laptop: a program has ten minutes to start, and must then fail for a
