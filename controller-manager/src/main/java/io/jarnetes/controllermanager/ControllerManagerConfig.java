@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param controllers as {@code --controllers}: names, {@code -name}, {@code *}
  * @param useServiceAccountCredentials whether each controller acts as its own service account
  * @param serving health and metrics over HTTPS; null for none
- * @param settings the flags that single controllers read
+ * @param settings the flags of single controllers, such as the autoscaler
  */
 public record ControllerManagerConfig(
         KubeConfig kubeconfig,

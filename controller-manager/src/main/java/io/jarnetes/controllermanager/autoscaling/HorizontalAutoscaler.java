@@ -1,224 +1,195 @@
 package io.jarnetes.controllermanager.autoscaling;
 
-import io.jarnetes.controllermanager.framework.Conditions;
+import io.jarnetes.controllermanager.autoscaling.Proposals.Proposal;
 import io.jarnetes.controllermanager.framework.Controller;
 import io.jarnetes.controllermanager.framework.ControllerContext;
 import io.jarnetes.controllermanager.framework.Keyed;
+import io.jarnetes.controllermanager.framework.Settings;
 import io.jarnetes.controllermanager.framework.Tunable;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
-import io.jarnetes.kubeclient.Discovery;
 import io.jarnetes.kubeclient.EventRecorder;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.informers.Informer;
-import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
-import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.workloads.HorizontalPodAutoscaler;
 import io.jarnetes.kubemodel.objects.workloads.Scale;
-import io.jarnetes.kubemodel.parts.Metric;
 import java.time.Clock;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Keeps the number of replicas of an autoscaler's target within its bounds, and writes the
- * autoscaler's status.
+ * Scales the target of each autoscaler, once a period and when its spec changes, and writes its
+ * status.
  */
 public final class HorizontalAutoscaler {
 
     private static final String ACCOUNT = "horizontal-pod-autoscaler";
-    private static final String ABLE = "AbleToScale";
-    private static final String ACTIVE = "ScalingActive";
+    private static final int WRITE_ATTEMPTS = 5;
 
-    /** The targets of nearly all autoscalers; discovery finds the resources of other kinds. */
-    private static final List<Resource> USUAL =
-            List.of(
-                    Resource.DEPLOYMENTS,
-                    Resource.STATEFUL_SETS,
-                    Resource.REPLICA_SETS,
-                    Resource.REPLICATION_CONTROLLERS);
+    private record Decision(int replicas, String reason) {}
 
     private final ApiClient client;
     private final EventRecorder events;
     private final Informer autoscalers;
     private final Clock clock;
-    private final Duration period;
+    private final Settings settings;
+    private final Kinds kinds;
+    private final Recommender recommender;
     private final Keyed keyed;
+    private final Map<String, History> histories = new ConcurrentHashMap<>();
 
-    private HorizontalAutoscaler(ControllerContext context) {
+    private HorizontalAutoscaler(ControllerContext context, Function<String, JsonNode> metrics) {
         this.client = context.client(ACCOUNT);
         this.events = context.events(ACCOUNT, ACCOUNT);
         this.autoscalers = context.informer(Resource.HORIZONTAL_POD_AUTOSCALERS);
         this.clock = context.clock();
-        this.period = context.settings().get(Tunable.AUTOSCALER_PERIOD);
+        this.settings = context.settings();
+        this.kinds = new Kinds(client);
+        this.recommender = new Recommender(context, new MetricsClient(metrics, kinds), events);
         this.keyed =
                 new Keyed(context, ACCOUNT, Tunable.AUTOSCALER_SYNCS, this::reconcile)
-                        .watch(autoscalers);
+                        .needs(autoscalers, context.informer(Resource.PODS));
+        autoscalers.handle(new SpecChanges());
     }
 
     public static Controller start(ControllerContext context) {
-        return new HorizontalAutoscaler(context).keyed.start();
+        return start(context, context.client(ACCOUNT)::get);
+    }
+
+    /**
+     * @param metrics reads a path of the metrics APIs
+     */
+    static Controller start(ControllerContext context, Function<String, JsonNode> metrics) {
+        return new HorizontalAutoscaler(context, metrics).keyed.start();
+    }
+
+    /** Metrics differ at each reading, so waking up for our own status would never end. */
+    private final class SpecChanges implements Informer.Handler {
+        @Override
+        public void added(KubeObject object) {
+            keyed.add(object.key());
+        }
+
+        @Override
+        public void updated(KubeObject before, KubeObject after) {
+            if (!before.spec().equals(after.spec())) {
+                keyed.add(after.key());
+            }
+        }
+
+        @Override
+        public void deleted(KubeObject object) {
+            keyed.add(object.key());
+        }
     }
 
     private void reconcile(String key) {
         HorizontalPodAutoscaler autoscaler =
                 autoscalers.get(key).map(HorizontalPodAutoscaler::new).orElse(null);
         if (autoscaler == null || autoscaler.deleting()) {
+            histories.remove(key);
+            recommender.forget(key);
             return;
         }
-        keyed.addAfter(key, period);
-        ObjectNode status = autoscaler.copyOfStatus();
+        keyed.addAfter(key, settings.get(Tunable.AUTOSCALER_PERIOD));
+        AutoscalerStatus status = new AutoscalerStatus(autoscaler, clock.instant());
         try {
-            String path = scalePath(autoscaler);
-            ObjectNode scale = client.get(path);
-            able(
-                    status,
-                    "True",
-                    "SucceededGetScale",
-                    "the HPA controller was able to get the target's current scale");
-            scale(autoscaler, path, scale, status);
+            scale(autoscaler, status);
         } catch (ApiException e) {
             if (e.code() == 0) {
                 throw e;
             }
-            String why = String.valueOf(e.getMessage());
-            events.warning(autoscaler, "FailedGetScale", why);
-            able(
-                    status,
-                    "False",
-                    "FailedGetScale",
-                    "the HPA controller was unable to get the target's current scale: " + why);
+            events.warning(autoscaler, "FailedGetScale", String.valueOf(e.getMessage()));
+            status.set(Reason.NO_SCALE.with(e.getMessage()));
         }
-        write(autoscaler, status);
-    }
-
-    private void able(ObjectNode status, String value, String reason, String message) {
-        boolean unused = Conditions.set(status, ABLE, value, reason, message, clock.instant());
-    }
-
-    private String scalePath(HorizontalPodAutoscaler autoscaler) {
-        String version = autoscaler.targetApiVersion();
-        String group = version.contains("/") ? version.substring(0, version.indexOf('/')) : "";
-        String kind = autoscaler.targetKind();
-        Resource resource =
-                named(USUAL.stream(), group, kind)
-                        .or(() ->
-                                named(
-                                        new Discovery(client)
-                                                .all().preferred().stream()
-                                                        .map(Discovery.Served::resource),
-                                        group,
-                                        kind))
-                        .orElseThrow(() -> noMatch(group, kind));
-        return resource.path(autoscaler.namespace(), autoscaler.targetName(), "scale");
-    }
-
-    private static Optional<Resource> named(Stream<Resource> all, String group, String kind) {
-        return all.filter(one -> one.group().equals(group) && one.kind().equals(kind)).findFirst();
-    }
-
-    private static ApiException noMatch(String group, String kind) {
-        String message = "no matches for kind \"%s\" in group \"%s\"".formatted(kind, group);
-        return ApiException.of(404, Json.of("code", 404, "message", message));
-    }
-
-    private void scale(
-            HorizontalPodAutoscaler autoscaler, String path, ObjectNode scale, ObjectNode status) {
-        int current = new Scale(KubeObject.of(scale)).replicas();
-        int least = autoscaler.minReplicas();
-        int most = autoscaler.maxReplicas();
-        status.put("currentReplicas", current);
-        if (current == 0) {
-            boolean unused =
-                    Conditions.set(
-                            status,
-                            ACTIVE,
-                            "False",
-                            "ScalingDisabled",
-                            "scaling is disabled since the replica count of the target is zero",
-                            clock.instant());
-            status.put("desiredReplicas", 0);
-        } else if (current > most) {
-            rescale(
-                    autoscaler,
-                    path,
-                    scale,
-                    status,
-                    most,
-                    "Current number of replicas above Spec.MaxReplicas");
-        } else if (current < least) {
-            rescale(
-                    autoscaler,
-                    path,
-                    scale,
-                    status,
-                    least,
-                    "Current number of replicas below Spec.MinReplicas");
-        } else {
-            metrics(autoscaler, status);
+        try {
+            client.updateStatus(Resource.HORIZONTAL_POD_AUTOSCALERS, autoscaler, status.tree());
+        } catch (ApiException e) {
+            // The next period writes it. A retry at once would scale a second step too early.
+            events.warning(autoscaler, "FailedUpdateStatus", String.valueOf(e.getMessage()));
         }
     }
 
-    private void rescale(
+    /**
+     * @throws ApiException if the target's scale can't be read
+     */
+    private void scale(HorizontalPodAutoscaler autoscaler, AutoscalerStatus status) {
+        String path =
+                kinds.resource(autoscaler.targetApiVersion(), autoscaler.targetKind())
+                        .path(autoscaler.namespace(), autoscaler.targetName(), "scale");
+        Scale scale = new Scale(KubeObject.of(client.get(path)));
+        int current = scale.replicas();
+        status.observed(current);
+        History history =
+                histories.computeIfAbsent(
+                        autoscaler.key(), key -> new History(current, clock.instant()));
+        Decision decision = decide(autoscaler, scale, history, status);
+        if (decision == null) {
+            return;
+        }
+        if (decision.replicas() == current) {
+            status.desired(current);
+            return;
+        }
+        String event = "New size: %d; reason: %s".formatted(decision.replicas(), decision.reason());
+        try {
+            write(path, scale.copy(), decision.replicas(), WRITE_ATTEMPTS);
+            history.scaled(decision.replicas() - current, clock.instant());
+            events.normal(autoscaler, "SuccessfulRescale", event);
+            status.rescaled(decision.replicas());
+        } catch (ApiException e) {
+            events.warning(autoscaler, "FailedRescale", event + "; error: " + e.getMessage());
+            status.set(Reason.NOT_RESCALED.with(e.getMessage()));
+        }
+    }
+
+    /** Null if the metrics allow no decision. */
+    private @Nullable Decision decide(
             HorizontalPodAutoscaler autoscaler,
-            String path,
-            ObjectNode scale,
-            ObjectNode status,
-            int wanted,
-            String reason) {
-        ObjectNode tree = scale.deepCopy();
-        tree.withObjectProperty("spec").put("replicas", wanted);
-        client.update(path, tree);
-        able(
-                status,
-                "True",
-                "SucceededRescale",
-                "the HPA controller was able to update the target scale to " + wanted);
-        events.normal(
-                autoscaler,
-                "SuccessfulRescale",
-                "New size: %d; reason: %s".formatted(wanted, reason));
-        status.put("desiredReplicas", wanted);
-        status.put("lastScaleTime", KubeObject.time(clock.instant()));
+            Scale scale,
+            History history,
+            AutoscalerStatus status) {
+        int current = scale.replicas();
+        if (current == 0) {
+            status.set(Reason.DISABLED);
+            return new Decision(0, "");
+        }
+        if (current > autoscaler.maxReplicas()) {
+            return new Decision(
+                    autoscaler.maxReplicas(), "Current number of replicas above Spec.MaxReplicas");
+        }
+        if (current < autoscaler.minReplicas()) {
+            return new Decision(
+                    autoscaler.minReplicas(), "Current number of replicas below Spec.MinReplicas");
+        }
+        Proposal proposal = recommender.recommend(autoscaler, scale, status).orElse(null);
+        if (proposal == null) {
+            return null;
+        }
+        int proposed = Math.max(0, proposal.replicas());
+        String reason =
+                proposed > current
+                        ? proposal.metric() + " above target"
+                        : proposed < current ? "All metrics below target" : "";
+        Behavior behavior = new Behavior(autoscaler, settings, history, clock.instant());
+        return new Decision(behavior.apply(current, proposed, status), reason);
     }
 
-    private void metrics(HorizontalPodAutoscaler autoscaler, ObjectNode status) {
-        List<Metric> metrics = autoscaler.metrics();
-        if (metrics.isEmpty()) {
-            return;
+    /** The target's own controller writes its status all the time, so conflicts are common. */
+    private void write(String path, ObjectNode scale, int replicas, int attempts) {
+        scale.withObjectProperty("spec").put("replicas", replicas);
+        try {
+            client.update(path, scale);
+        } catch (ApiException e) {
+            if (!e.conflict() || attempts == 1) {
+                throw e;
+            }
+            write(path, client.get(path), replicas, attempts - 1);
         }
-        for (Metric metric : metrics) {
-            MissingMetric missing = MissingMetric.of(metric);
-            events.warning(autoscaler, missing.reason(), missing.error());
-        }
-        MissingMetric first = MissingMetric.of(metrics.getFirst());
-        boolean unused =
-                Conditions.set(
-                        status,
-                        ACTIVE,
-                        "False",
-                        first.reason(),
-                        "the HPA was unable to compute the replica count: " + first.error(),
-                        clock.instant());
-        events.warning(
-                autoscaler,
-                "FailedComputeMetricsReplicas",
-                "invalid metrics (%d invalid out of %d), first error is: %s"
-                        .formatted(metrics.size(), metrics.size(), first.summary()));
-    }
-
-    private void write(HorizontalPodAutoscaler autoscaler, ObjectNode status) {
-        if (Trees.same(status, autoscaler.status())) {
-            return;
-        }
-        // The field is required, even before anything was scaled.
-        status.putIfAbsent("desiredReplicas", Json.tree(0));
-        ObjectNode tree = autoscaler.copy();
-        tree.set("status", status);
-        client.update(Resource.HORIZONTAL_POD_AUTOSCALERS, tree, "status");
     }
 }

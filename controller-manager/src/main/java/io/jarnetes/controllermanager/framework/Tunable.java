@@ -41,6 +41,26 @@ public record Tunable<T>(String flag, T initial, String usage) {
                     "horizontal-pod-autoscaler-sync-period",
                     Duration.ofSeconds(15),
                     "How often autoscalers check the number of replicas");
+    public static final Tunable<Double> AUTOSCALER_TOLERANCE =
+            new Tunable<>(
+                    "horizontal-pod-autoscaler-tolerance",
+                    0.1,
+                    "Fraction by which a metric may miss its target before pods are scaled");
+    public static final Tunable<Duration> AUTOSCALER_STABILIZATION =
+            new Tunable<>(
+                    "horizontal-pod-autoscaler-downscale-stabilization",
+                    Duration.ofMinutes(5),
+                    "How long a higher recommendation keeps an autoscaler from scaling down");
+    public static final Tunable<Duration> AUTOSCALER_CPU_INITIALIZATION =
+            new Tunable<>(
+                    "horizontal-pod-autoscaler-cpu-initialization-period",
+                    Duration.ofMinutes(5),
+                    "Time after a pod's start in which its CPU usage counts only while it is ready");
+    public static final Tunable<Duration> AUTOSCALER_READINESS_DELAY =
+            new Tunable<>(
+                    "horizontal-pod-autoscaler-initial-readiness-delay",
+                    Duration.ofSeconds(30),
+                    "A pod that is unready since this soon after its start counts as never ready");
 
     public static final Tunable<Boolean> ALLOCATE_NODE_CIDRS =
             new Tunable<>(
@@ -179,6 +199,10 @@ public record Tunable<T>(String flag, T initial, String usage) {
                     POLICY_STATUS_SYNCS,
                     AUTOSCALER_SYNCS,
                     AUTOSCALER_PERIOD,
+                    AUTOSCALER_TOLERANCE,
+                    AUTOSCALER_STABILIZATION,
+                    AUTOSCALER_CPU_INITIALIZATION,
+                    AUTOSCALER_READINESS_DELAY,
                     ALLOCATE_NODE_CIDRS,
                     CLUSTER_CIDR,
                     SERVICE_RANGE,

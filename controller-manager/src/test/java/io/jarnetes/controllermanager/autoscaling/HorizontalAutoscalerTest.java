@@ -3,7 +3,9 @@ package io.jarnetes.controllermanager.autoscaling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.controllermanager.framework.World;
+import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
+import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -28,7 +30,8 @@ class HorizontalAutoscalerTest {
     private void deployment(int replicas) {
         world.put(
                 Resource.DEPLOYMENTS,
-                "{metadata: {namespace: ns, name: web}, spec: {replicas: %d}}".formatted(replicas));
+                "{metadata: {namespace: ns, name: web}, spec: {replicas: %d}, status: {selector: a}}"
+                        .formatted(replicas));
     }
 
     private KubeObject condition(String type, String reason) {
@@ -63,6 +66,11 @@ class HorizontalAutoscalerTest {
 
     @Test
     void reportsMissingMetricsWithinTheBounds() {
+        world.server()
+                .refuse(ask ->
+                        ask.resource().group().equals("metrics.k8s.io")
+                                ? ApiException.of(404, Json.of("message", "404 page not found"))
+                                : null);
         deployment(3);
         autoscaler("web");
         KubeObject now = condition("ScalingActive", "FailedGetResourceMetric");

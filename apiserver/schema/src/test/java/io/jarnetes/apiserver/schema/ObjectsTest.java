@@ -326,6 +326,7 @@ class ObjectsTest {
                         .filter(item -> isOurs(item.getClass()))
                         .forEach(item -> ask(item, asked));
             }
+            case Record part when isOurs(part.getClass()) -> ask(part, asked);
             default -> {
                 // Of booleans and selectors, only their presence can be checked.
             }

@@ -3,6 +3,7 @@ package io.jarnetes.kubemodel.objects.workloads;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.parts.Metric;
+import io.jarnetes.kubemodel.parts.ScalingRules;
 import java.util.List;
 
 /** A HorizontalPodAutoscaler. */
@@ -37,5 +38,17 @@ public final class HorizontalPodAutoscaler extends KubeObject {
 
     public List<Metric> metrics() {
         return Trees.all(at("spec", "metrics"), Metric::new);
+    }
+
+    public boolean hasBehavior() {
+        return present("spec", "behavior");
+    }
+
+    public ScalingRules scaleUp() {
+        return new ScalingRules(at("spec", "behavior", "scaleUp"));
+    }
+
+    public ScalingRules scaleDown() {
+        return new ScalingRules(at("spec", "behavior", "scaleDown"));
     }
 }

@@ -12,4 +12,14 @@ public final class Scale extends KubeObject {
     public int replicas() {
         return number(0, "spec", "replicas");
     }
+
+    /** How many replicas exist. */
+    public int observedReplicas() {
+        return number(0, "status", "replicas");
+    }
+
+    /** Selects the pods; in text form. */
+    public String selector() {
+        return text("status", "selector");
+    }
 }
