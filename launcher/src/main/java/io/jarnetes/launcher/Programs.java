@@ -12,6 +12,7 @@ import io.jarnetes.launcher.commands.PkiCommand;
 import io.jarnetes.launcher.commands.StatusCommand;
 import io.jarnetes.launcher.commands.StopCommand;
 import io.jarnetes.launcher.commands.VersionCommand;
+import io.jarnetes.launcher.registry.ConsoleCommand;
 import io.jarnetes.launcher.registry.RegistryCommand;
 import io.jarnetes.launcher.workers.WorkerSupport;
 import java.util.LinkedHashMap;
@@ -32,6 +33,7 @@ final class Programs {
         commands.put("logs", LogsCommand::new);
         commands.put("stop", StopCommand::new);
         commands.put("registry", RegistryCommand::new);
+        commands.put("console", ConsoleCommand::new);
         commands.put("pki", PkiCommand::new);
         commands.put(WorkerSupport.NAME, WorkerSupport::new);
         commands.put("completion", CompletionCommand::new);

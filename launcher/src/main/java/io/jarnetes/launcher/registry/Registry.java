@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues.Content;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues.Encoding;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.console.values.Value;
 import io.jarnetes.etcd.ctl.etcdctl.KeyReader;
 import io.jarnetes.etcd.ctl.etcdctl.KeyReader.State;
 import io.jarnetes.etcd.ctl.etcdctl.KeyReader.Written;
@@ -75,25 +76,11 @@ final class Registry {
         try {
             return values.read(written.key(), written.value());
         } catch (StorageException e) {
-            throw new UserException(unreadable(written, String.valueOf(e.getMessage())), e);
+            throw new UserException(
+                    Value.unreadable(
+                            written.key(), written.value(), String.valueOf(e.getMessage())),
+                    e);
         }
-    }
-
-    private static String unreadable(Written written, String why) {
-        Encoding encoding = StoredValues.encoding(written.value());
-        if (!encoding.encrypted()) {
-            return "%s can't be read: %s".formatted(written.key(), why);
-        }
-        if (encoding.provider().equals("kms")) {
-            return "%s is encrypted by the KMS plugin \"%s\", and only an API server with that plugin can read it: ask it with kubectl"
-                    .formatted(written.key(), encoding.keyName());
-        }
-        return "%s is encrypted (%s, key \"%s\"), and that key is missing: name the API server's encryption configuration with --%s"
-                .formatted(
-                        written.key(),
-                        encoding.provider(),
-                        encoding.keyName(),
-                        RegistrySource.ENCRYPTION);
     }
 
     /**

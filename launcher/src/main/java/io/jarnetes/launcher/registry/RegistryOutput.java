@@ -1,15 +1,14 @@
 package io.jarnetes.launcher.registry;
 
-import io.jarnetes.apiserver.schema.Schema;
-import io.jarnetes.apiserver.schema.codec.MediaType;
-import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues.Content;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues.Encoding;
 import io.jarnetes.base.UnifiedDiff;
+import io.jarnetes.console.values.ObjectChanges;
+import io.jarnetes.console.values.ObjectChanges.Change;
+import io.jarnetes.console.values.ValueText;
 import io.jarnetes.etcd.ctl.etcdctl.KeyReader.Written;
 import io.jarnetes.kubemodel.GoJson;
-import io.jarnetes.launcher.registry.ObjectChanges.Change;
 import io.jarnetes.launcher.text.Columns;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +32,6 @@ final class RegistryOutput {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final String INDENT = "    ";
 
-    private final TreeCodec codec = TreeCodec.of(Schema.builtIn());
     private final PrintStream out;
     private final String format;
     private final int width;
@@ -96,7 +94,7 @@ final class RegistryOutput {
             Written written = history.writes().get(i);
             ObjectNode object = history.objects().get(i);
             ObjectNode row = NODES.objectNode().put("revision", written.revision());
-            row.put("event", event(written));
+            row.put("event", ObjectChanges.event(written.version()));
             List<String> writers =
                     object == null ? List.of() : ObjectChanges.writers(before, object);
             row.put("by", i == 0 && written.version() > 1 ? "" : String.join(",", writers));
@@ -107,13 +105,6 @@ final class RegistryOutput {
         table("writes", List.of("revision", "event", "by", "changed"), rows);
     }
 
-    private static String event(Written written) {
-        if (written.deleted()) {
-            return "deleted";
-        }
-        return written.version() == 1 ? "created" : "changed";
-    }
-
     private static String changed(
             Written written, @Nullable ObjectNode before, @Nullable ObjectNode now, boolean first) {
         if (first && written.version() > 1) {
@@ -122,13 +113,7 @@ final class RegistryOutput {
         if (before == null || now == null) {
             return "";
         }
-        return ObjectChanges.between(
-                        ObjectChanges.withoutManagedFields(before),
-                        ObjectChanges.withoutManagedFields(now))
-                .stream()
-                .map(Change::area)
-                .distinct()
-                .collect(Collectors.joining(", "));
+        return ObjectChanges.areas(before, now).collect(Collectors.joining(", "));
     }
 
     void object(Written written, Content content) {
@@ -203,18 +188,14 @@ final class RegistryOutput {
     }
 
     private List<String> lines(ObjectNode object) {
-        return object.isEmpty() ? List.of() : yaml(object).lines().toList();
-    }
-
-    private String yaml(ObjectNode object) {
-        return new String(codec.encodeCanonical(object, MediaType.YAML), StandardCharsets.UTF_8);
+        return object.isEmpty() ? List.of() : ValueText.yaml(object).lines().toList();
     }
 
     private void print(ObjectNode object) {
         if (format.equals("json")) {
             GoJson.lines(object, INDENT).forEach(out::println);
         } else {
-            out.print(yaml(object));
+            out.print(ValueText.yaml(object));
         }
     }
 

@@ -3,6 +3,7 @@ package io.jarnetes.launcher.registry;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.base.Load;
 import io.jarnetes.base.flags.Flag;
+import io.jarnetes.console.values.Value;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.etcd.ctl.client.Security;
 import io.jarnetes.launcher.UpOptions;
@@ -22,16 +23,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the etcd that {@code jarnetes registry} reads, and the encryption keys. The first of these
- * counts: {@code --endpoints}, {@code --data-dir}, etcdctl's environment variables, the default
- * data directory.
+ * Finds the etcd that {@code registry} and {@code console} read, and the encryption keys. The first
+ * of these counts: {@code --endpoints}, {@code --data-dir}, etcdctl's environment variables, the
+ * default data directory.
  */
 final class RegistrySource {
 
-    static final String ENCRYPTION = "encryption-provider-config";
+    private static final String ENCRYPTION = Value.ENCRYPTION_FLAG;
 
     /** The API server's encryption configuration, in a folder of {@code pki init}. */
     private static final String KEYS = "encryption-config.yaml";
@@ -94,14 +96,66 @@ final class RegistrySource {
     record Source(ClientConfig etcd, @Nullable Path encryption) {
 
         StoredValues values() {
-            try {
-                return encryption == null
-                        ? StoredValues.inClear()
-                        : StoredValues.decryptedBy(encryption);
-            } catch (IOException e) {
-                throw new UserException("--" + ENCRYPTION + ": " + Sentence.of(e), e);
+            return decryptedBy(encryption);
+        }
+    }
+
+    private static StoredValues decryptedBy(@Nullable Path keys) {
+        try {
+            return keys == null ? StoredValues.inClear() : StoredValues.decryptedBy(keys);
+        } catch (IOException e) {
+            throw new UserException("--" + ENCRYPTION + ": " + Sentence.of(e), e);
+        }
+    }
+
+    /** The keys for a snapshot file: those of the flag, or of the data directory if it has any. */
+    StoredValues valuesOfFile() {
+        for (Flag<?> flag :
+                List.of(
+                        endpoints,
+                        authorities,
+                        certificate,
+                        key,
+                        skipVerify,
+                        user,
+                        password,
+                        timeout)) {
+            if (flag.changed()) {
+                throw new UserException(
+                        "--"
+                                + flag.name()
+                                + " is for a running etcd, and can't be used with --snapshot");
             }
         }
+        Path keys = OwnFlags.directory(dataDir).resolve("pki").resolve(KEYS);
+        return decryptedBy(
+                given(encryption, dataDir.changed() || Files.isReadable(keys) ? keys : null));
+    }
+
+    /** The given flags that lead etcdctl to the same etcd, without the password. */
+    List<String> etcdctlFlags() {
+        List<String> words = repeated(List.of(authorities, certificate, key, skipVerify));
+        if (endpoints.changed()) {
+            words.addFirst("--endpoints=" + String.join(",", endpoints.get()));
+        }
+        if (user.changed()) {
+            words.add("--user=" + user.get().split(":", 2)[0]);
+        }
+        return words;
+    }
+
+    /** The same for {@code jarnetes registry}. */
+    List<String> registryFlags() {
+        List<String> words = etcdctlFlags();
+        words.addAll(repeated(List.of(dataDir, encryption)));
+        return words;
+    }
+
+    private static List<String> repeated(List<Flag<?>> flags) {
+        return flags.stream()
+                .filter(Flag::changed)
+                .map(flag -> "--" + flag.name() + "=" + flag.get())
+                .collect(Collectors.toCollection(ArrayList::new));
     }
 
     Source find(Map<String, String> env) {

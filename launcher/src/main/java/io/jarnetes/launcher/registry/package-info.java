@@ -1,6 +1,6 @@
 /**
- * {@code jarnetes registry}: shows the present, past and changing state of objects in etcd,
- * bypassing the API server.
+ * {@code jarnetes registry} and {@code jarnetes console}: show the present, past and changing state
+ * of objects in etcd, bypassing the API server.
  */
 @NullMarked
 package io.jarnetes.launcher.registry;

@@ -45,6 +45,17 @@ public record ClientConfig(
         endpoints = List.copyOf(endpoints);
     }
 
+    /**
+     * Reads the files of the TLS settings, for a program that connects only later.
+     *
+     * @throws io.jarnetes.text.pem.TlsException if one can't be used
+     */
+    public void checkFiles() {
+        if (security != null) {
+            security.context();
+        }
+    }
+
     /** The same configuration for other members. */
     public ClientConfig withEndpoints(List<String> others) {
         return new ClientConfig(

@@ -1,16 +1,17 @@
-package io.jarnetes.launcher.registry;
+package io.jarnetes.console.values;
 
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Compares an object before and after a write. */
-final class ObjectChanges {
+public final class ObjectChanges {
 
     private static final String MANAGED_FIELDS = "managedFields";
 
@@ -26,17 +27,35 @@ final class ObjectChanges {
      * @param from null if the field was added
      * @param to null if the field was removed
      */
-    record Change(String path, @Nullable JsonNode from, @Nullable JsonNode to) {
+    public record Change(String path, @Nullable JsonNode from, @Nullable JsonNode to) {}
 
-        /** The first two names of the path, which are enough for a summary. */
-        String area() {
-            String[] names = path.split("[.\\[]", 3);
-            return names.length < 2 ? path : names[0] + "." + names[1];
+    /** What a write did to its key, by the key's version afterwards. */
+    public static String event(long version) {
+        if (version == 0) {
+            return "deleted";
         }
+        return version == 1 ? "created" : "changed";
+    }
+
+    /** A summary: the first two names of the fields that differ, except managedFields. */
+    public static Stream<String> areas(ObjectNode from, ObjectNode to) {
+        return differing(from, to)
+                .flatMap(name ->
+                        from.get(name) instanceof ObjectNode before
+                                        && to.get(name) instanceof ObjectNode after
+                                ? differing(before, after).map(inner -> name + "." + inner)
+                                : Stream.of(name))
+                .filter(area -> !area.equals("metadata." + MANAGED_FIELDS));
+    }
+
+    private static Stream<String> differing(ObjectNode from, ObjectNode to) {
+        return Stream.concat(to.propertyNames().stream(), from.propertyNames().stream())
+                .distinct()
+                .filter(name -> !from.path(name).equals(to.path(name)));
     }
 
     /** All fields that differ, in the order of the newer object. */
-    static List<Change> between(ObjectNode from, ObjectNode to) {
+    public static List<Change> between(ObjectNode from, ObjectNode to) {
         ObjectChanges changes = new ObjectChanges();
         changes.fields("", from, to);
         return changes.changes;
@@ -55,9 +74,7 @@ final class ObjectChanges {
     }
 
     private void fields(String path, ObjectNode from, ObjectNode to) {
-        Set<String> names = new LinkedHashSet<>(to.propertyNames());
-        names.addAll(from.propertyNames());
-        for (String name : names) {
+        for (String name : differing(from, to).toList()) {
             String field =
                     name.indexOf('.') < 0
                             ? path + name
@@ -70,7 +87,7 @@ final class ObjectChanges {
     }
 
     /** The object without managedFields, as kubectl shows it. */
-    static ObjectNode withoutManagedFields(ObjectNode object) {
+    public static ObjectNode withoutManagedFields(ObjectNode object) {
         ObjectNode copy = object.deepCopy();
         if (copy.get("metadata") instanceof ObjectNode metadata) {
             metadata.remove(MANAGED_FIELDS);
@@ -85,7 +102,7 @@ final class ObjectChanges {
      *
      * @param from null before the first write
      */
-    static List<String> writers(@Nullable ObjectNode from, ObjectNode to) {
+    public static List<String> writers(@Nullable ObjectNode from, ObjectNode to) {
         Set<JsonNode> before = new HashSet<>();
         Set<List<JsonNode>> times = new HashSet<>();
         if (from != null) {

@@ -1,8 +1,8 @@
-package io.jarnetes.launcher.registry;
+package io.jarnetes.console.values;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.launcher.registry.ObjectChanges.Change;
+import io.jarnetes.console.values.ObjectChanges.Change;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,14 +23,15 @@ class ObjectChangesTest {
                 object(
                         "{'metadata': {'annotations': {'a.io/b': '2'}}, 'spec': {'c': [{'image': 'x'}], 'paused': true}}");
         assertThat(ObjectChanges.between(before, after))
-                .extracting(Change::path, Change::area)
+                .extracting(Change::path)
                 .containsExactly(
-                        org.assertj.core.groups.Tuple.tuple(
-                                "metadata.annotations[a.io/b]", "metadata.annotations"),
-                        org.assertj.core.groups.Tuple.tuple("spec.c[0].image", "spec.c"),
-                        org.assertj.core.groups.Tuple.tuple("spec.c[1]", "spec.c"),
-                        org.assertj.core.groups.Tuple.tuple("spec.paused", "spec.paused"),
-                        org.assertj.core.groups.Tuple.tuple("spec.replicas", "spec.replicas"));
+                        "metadata.annotations[a.io/b]",
+                        "spec.c[0].image",
+                        "spec.c[1]",
+                        "spec.paused",
+                        "spec.replicas");
+        assertThat(ObjectChanges.areas(before, after))
+                .containsExactly("metadata.annotations", "spec.c", "spec.paused", "spec.replicas");
         assertThat(ObjectChanges.between(after, after)).isEmpty();
     }
 

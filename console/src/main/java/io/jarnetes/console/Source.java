@@ -1,0 +1,62 @@
+package io.jarnetes.console;
+
+import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.console.store.Commands;
+import io.jarnetes.etcd.ctl.client.ClientConfig;
+import io.jarnetes.etcd.ctl.reader.ClusterReader;
+import io.jarnetes.etcd.ctl.reader.SnapshotReader;
+import io.jarnetes.etcd.ctl.reader.StoreReader;
+import java.util.List;
+
+/**
+ * The store that a console shows.
+ *
+ * @param kind up, etcd or snapshot
+ * @param name the endpoints or the file
+ * @param store closed with the {@link StoreViews} that get it
+ * @param registryFlags by which {@code jarnetes registry} finds it; they are shown on the page
+ * @param etcdctlFlags the same for etcdctl
+ */
+public record Source(
+        String kind,
+        String name,
+        StoreReader store,
+        StoredValues values,
+        List<String> registryFlags,
+        List<String> etcdctlFlags) {
+    private static final String SNAPSHOT = "snapshot";
+
+    /** Connects to the etcd of {@code up}, which etcdctl finds by its variables. */
+    public static Source up(ClientConfig etcd, StoredValues values, List<String> registryFlags) {
+        return new Source(
+                "up",
+                String.join(",", etcd.endpoints()),
+                new ClusterReader(etcd),
+                values,
+                registryFlags,
+                List.of());
+    }
+
+    /** Connects to any etcd. */
+    public static Source etcd(
+            ClientConfig etcd,
+            StoredValues values,
+            List<String> registryFlags,
+            List<String> etcdctlFlags) {
+        return new Source(
+                "etcd",
+                String.join(",", etcd.endpoints()),
+                new ClusterReader(etcd),
+                values,
+                registryFlags,
+                etcdctlFlags);
+    }
+
+    public static Source snapshot(String file, SnapshotReader store, StoredValues values) {
+        return new Source(SNAPSHOT, file, store, values, List.of(), List.of());
+    }
+
+    Commands commands(String program) {
+        return new Commands(kind.equals(SNAPSHOT) ? "" : program, registryFlags, etcdctlFlags);
+    }
+}

@@ -1,0 +1,78 @@
+package io.jarnetes.console.registry;
+
+import io.jarnetes.console.http.Call;
+import io.jarnetes.console.http.Feature;
+import io.jarnetes.console.http.Routes;
+import io.jarnetes.console.store.Commands;
+import io.jarnetes.console.store.Mirror;
+import io.jarnetes.console.store.State;
+import io.jarnetes.console.values.KeyText;
+import io.jarnetes.console.writes.Describer;
+import io.jarnetes.console.writes.Write;
+import io.jarnetes.etcd.ctl.reader.KeyChange;
+import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.etcd.ctl.reader.StoreReader;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The writes of one key that etcd still has: the journal's, and earlier ones read one by one. */
+public record HistoryRoute(StoreReader store, Mirror mirror, Describer describer, Commands commands)
+        implements Feature {
+    private static final int MAX_WRITES = 500;
+    private static final long MAX_READ_BYTES = 16 << 20;
+
+    /**
+     * @param complete whether it begins with the key's creation
+     */
+    record History(
+            String key,
+            List<Write> writes,
+            long compacted,
+            boolean complete,
+            List<String> commands) {}
+
+    @Override
+    public void addTo(Routes routes) {
+        Reads.add(routes, "history", this::history);
+    }
+
+    private History history(Call call) {
+        String key = Reads.key(call);
+        State state = mirror.awaitJournal(0);
+        long compacted = store.compacted(state.compacted(), state.revision());
+        List<Write> writes = new ArrayList<>();
+        long unread = state.revision();
+        for (Write write : mirror.writesOf(key, MAX_WRITES)) {
+            // A compaction keeps the last write before it, unless that is a deletion.
+            if (write.revision() > compacted
+                    || (unread >= compacted && !write.event().equals("deleted"))) {
+                writes.add(write);
+            }
+            unread = write.revision() - 1;
+        }
+        addEarlier(key, unread, Math.max(1, compacted), writes);
+        if (writes.isEmpty()) {
+            throw Reads.missing(key, 0);
+        }
+        return new History(
+                KeyText.of(key),
+                writes.reversed(),
+                compacted,
+                writes.getLast().event().equals("created"),
+                commands.history(key, Math.max(1, compacted)));
+    }
+
+    private void addEarlier(String key, long revision, long oldest, List<Write> writes) {
+        Pair pair = revision < oldest ? null : store.get(key, revision);
+        long bytes = 0;
+        while (pair != null && writes.size() < MAX_WRITES && bytes < MAX_READ_BYTES) {
+            Pair before =
+                    pair.version() == 1 || pair.revision() <= oldest
+                            ? null
+                            : store.get(key, pair.revision() - 1);
+            writes.add(describer.describe(new KeyChange(before, pair), null));
+            bytes += pair.valueBytes();
+            pair = before;
+        }
+    }
+}

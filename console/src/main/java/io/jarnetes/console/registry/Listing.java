@@ -1,0 +1,116 @@
+package io.jarnetes.console.registry;
+
+import io.jarnetes.console.values.KeyText;
+import io.jarnetes.etcd.ctl.reader.Pair;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+
+/** Folds keys, given in any order, into one page of one level of the tree. */
+final class Listing {
+    private final String prefix;
+    private final List<String> searched;
+    private final String after;
+    private final int limit;
+
+    /** The first children; one more than the limit tells that there is another page. */
+    private final TreeMap<String, Child> children = new TreeMap<>();
+
+    private int count;
+
+    /**
+     * A key or a folder.
+     *
+     * @param count the keys in it that aren't deleted
+     * @param revision of the newest write in it
+     */
+    record Entry(
+            String name,
+            String key,
+            boolean folder,
+            int count,
+            long revision,
+            boolean deleted,
+            boolean leased) {}
+
+    private static final class Child {
+        boolean folder;
+        boolean leased;
+        int count;
+        long revision;
+    }
+
+    /**
+     * @param searched words in lower case; with any, there are no folders
+     * @param after the last key of the page before
+     */
+    Listing(String prefix, List<String> searched, String after, int limit) {
+        this.prefix = prefix;
+        this.searched = searched;
+        this.after = after;
+        this.limit = limit;
+    }
+
+    void add(Pair pair) {
+        if (!matches(pair.key())) {
+            return;
+        }
+        int live = pair.deleted() ? 0 : 1;
+        count += live;
+        // A leading slash belongs to the first name.
+        int slash = searched.isEmpty() ? pair.key().indexOf('/', Math.max(1, prefix.length())) : -1;
+        String key = slash < 0 ? pair.key() : pair.key().substring(0, slash + 1);
+        if (key.compareTo(after) <= 0
+                || (children.size() > limit && key.compareTo(children.lastKey()) > 0)) {
+            return;
+        }
+        Child child = children.computeIfAbsent(key, _ -> new Child());
+        child.folder = slash >= 0;
+        child.leased = slash < 0 && pair.lease() != 0;
+        child.count += live;
+        child.revision = Math.max(child.revision, pair.revision());
+        if (children.size() > limit + 1) {
+            children.pollLastEntry();
+        }
+    }
+
+    private boolean matches(String key) {
+        if (searched.isEmpty()) {
+            return true;
+        }
+        String text = KeyText.of(key).toLowerCase(Locale.ROOT);
+        for (String word : searched) {
+            if (!text.contains(word)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    int count() {
+        return count;
+    }
+
+    boolean hasMore() {
+        return children.size() > limit;
+    }
+
+    List<Entry> entries() {
+        return children.entrySet().stream()
+                .limit(limit)
+                .map(each -> entry(each.getKey(), each.getValue()))
+                .toList();
+    }
+
+    private Entry entry(String key, Child child) {
+        String name = key.equals(prefix) ? key : key.substring(prefix.length());
+        return new Entry(
+                KeyText.of(name),
+                KeyText.of(key),
+                child.folder,
+                child.count,
+                child.revision,
+                child.count == 0,
+                child.leased);
+    }
+}

@@ -1,0 +1,5 @@
+/** The routes and events of the view Ripple: the writes that a command sets off, in order. */
+@NullMarked
+package io.jarnetes.console.ripple;
+
+import org.jspecify.annotations.NullMarked;

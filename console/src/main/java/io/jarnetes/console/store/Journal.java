@@ -1,0 +1,98 @@
+package io.jarnetes.console.store;
+
+import io.jarnetes.console.writes.Requests;
+import io.jarnetes.console.writes.Write;
+import io.jarnetes.etcd.ctl.reader.KeyChange;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * The latest writes, without a gap. The newest of them keep their values, because API servers
+ * compact etcd's history after five minutes, when a class may still be discussing it.
+ */
+final class Journal {
+    static final int MAX_WRITES = 20_000;
+
+    private static final long MAX_NAME_CHARS = 8 << 20;
+    private static final long MAX_VALUE_BYTES = 16 << 20;
+
+    private final Deque<Entry> entries = new ArrayDeque<>();
+    private final Deque<Entry> withValues = new ArrayDeque<>();
+    private long nameChars;
+    private long valueBytes;
+    private long base;
+    private long head;
+    private long added;
+
+    /** A change with its description. */
+    static final class Entry {
+        KeyChange change;
+        Write write;
+
+        Entry(KeyChange change, Write write) {
+            this.change = change;
+            this.write = write;
+        }
+
+        long revision() {
+            return write.revision();
+        }
+
+        String key() {
+            return change.after().key();
+        }
+
+        /** Keeps the answer, because the record of requests may be shorter than the journal. */
+        Write confirmedBy(Requests requests) {
+            write = write.confirmedBy(requests);
+            return write;
+        }
+
+        private long nameChars() {
+            return 3L * write.key().length()
+                    + write.changed().stream().mapToInt(String::length).sum();
+        }
+    }
+
+    Journal(long base) {
+        this.base = base;
+        this.head = base;
+    }
+
+    void add(Entry entry) {
+        entries.add(entry);
+        withValues.add(entry);
+        nameChars += entry.nameChars();
+        valueBytes += entry.change.valueBytes();
+        head = entry.revision();
+        added++;
+        while (entries.size() > MAX_WRITES || nameChars > MAX_NAME_CHARS) {
+            Entry oldest = entries.remove();
+            nameChars -= oldest.nameChars();
+            base = oldest.revision();
+        }
+        while (valueBytes > MAX_VALUE_BYTES || withValues.size() > entries.size()) {
+            Entry oldest = withValues.remove();
+            valueBytes -= oldest.change.valueBytes();
+            oldest.change = oldest.change.withoutValues();
+        }
+    }
+
+    /** All writes after this revision and up to {@link #head} are here. */
+    long base() {
+        return base;
+    }
+
+    long head() {
+        return head;
+    }
+
+    /** How many writes were ever added. */
+    long added() {
+        return added;
+    }
+
+    Deque<Entry> newestFirst() {
+        return entries.reversed();
+    }
+}

@@ -1,0 +1,221 @@
+package io.jarnetes.console.store;
+
+import io.jarnetes.base.Load;
+import io.jarnetes.console.http.ConsoleException;
+import io.jarnetes.console.http.ConsoleException.Code;
+import io.jarnetes.console.store.Journal.Entry;
+import io.jarnetes.console.writes.Requests;
+import io.jarnetes.console.writes.Write;
+import io.jarnetes.etcd.ctl.reader.KeyChange;
+import io.jarnetes.etcd.ctl.reader.Pair;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys and the latest writes of a store. The keys are loaded first, so that the tree is there
+ * at once, and the journal catches up with them afterwards.
+ */
+public final class Mirror {
+    static final String LOADING = "loading";
+    static final String UNREACHABLE = "unreachable";
+
+    private static final Duration LOADING_WAIT = Duration.ofSeconds(10);
+
+    /** Somebody may hear of a revision a moment before our watch does. */
+    private static final Duration REVISION_WAIT = Duration.ofSeconds(1);
+
+    private final Requests requests;
+    private KeyIndex keys = new KeyIndex();
+    private Journal journal = new Journal(0);
+    private String status = LOADING;
+    private @Nullable String message;
+    private long revision;
+    private long compacted;
+    private long epoch;
+
+    /**
+     * A part of the journal.
+     *
+     * @param writes in order
+     * @param oldest the first revision of which the journal has all writes
+     * @param before how many writes of this epoch came before these
+     */
+    public record Excerpt(List<Write> writes, long oldest, long head, long epoch, long before) {}
+
+    public Mirror(Requests requests) {
+        this.requests = requests;
+    }
+
+    synchronized void load(KeyIndex loaded, long at, long compactedAt, long journalBase) {
+        keys = loaded;
+        revision = at;
+        compacted = compactedAt;
+        journal = new Journal(journalBase);
+        // By the clock, so that a tab also notices a restart of the console.
+        epoch = Math.max(epoch + 1, System.currentTimeMillis());
+    }
+
+    /** Adds whole revisions. */
+    synchronized void add(List<Entry> entries) {
+        for (Entry entry : entries) {
+            if (entry.revision() > revision) {
+                keys.apply(entry.change.after());
+            }
+            journal.add(entry);
+        }
+        revision = Math.max(revision, journal.head());
+        notifyAll();
+    }
+
+    synchronized void report(String newStatus, @Nullable String why) {
+        status = newStatus;
+        message = why;
+        notifyAll();
+    }
+
+    synchronized void compactedAt(long at) {
+        compacted = at;
+    }
+
+    synchronized long head() {
+        return journal.head();
+    }
+
+    public synchronized State state() {
+        return new State(
+                status,
+                message,
+                revision,
+                compacted,
+                Math.max(1, compacted),
+                keys.size(),
+                epoch,
+                caughtUp());
+    }
+
+    private boolean caughtUp() {
+        return epoch > 0 && journal.head() >= revision;
+    }
+
+    /**
+     * Waits until the keys are loaded, and briefly for a revision.
+     *
+     * @throws ConsoleException if they aren't in time
+     */
+    public synchronized State awaitKeys(long wanted) {
+        require(() -> epoch > 0);
+        await(() -> revision >= wanted, REVISION_WAIT);
+        return state();
+    }
+
+    /** Like {@link #awaitKeys}, but waits for the journal too. */
+    public synchronized State awaitJournal(long wanted) {
+        require(this::caughtUp);
+        return awaitKeys(wanted);
+    }
+
+    private void require(BooleanSupplier condition) {
+        await(condition, LOADING_WAIT);
+        if (!condition.getAsBoolean()) {
+            throw new ConsoleException(
+                    Code.UNAVAILABLE,
+                    message == null ? "the console is still reading etcd: try again" : message);
+        }
+    }
+
+    private void await(BooleanSupplier condition, Duration limit) {
+        if (condition.getAsBoolean()) {
+            return;
+        }
+        long end = System.nanoTime() + Load.stretch(limit).toNanos();
+        try {
+            while (!condition.getAsBoolean()
+                    && !status.equals(UNREACHABLE)
+                    && end - System.nanoTime() > 0) {
+                TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * The keys with a prefix as of a revision, in no order. They are found by undoing the later
+     * writes, so that a slider needn't ask etcd.
+     *
+     * @return null if the journal doesn't reach that revision
+     */
+    public synchronized @Nullable List<Pair> keys(String prefix, long at) {
+        if (at != revision && (!caughtUp() || at < journal.base() || at > revision)) {
+            return null;
+        }
+        Map<String, KeyChange> firstLater = new HashMap<>();
+        journal.newestFirst().stream()
+                .takeWhile(entry -> entry.revision() > at)
+                .filter(entry -> entry.key().startsWith(prefix))
+                .forEach(entry -> firstLater.put(entry.key(), entry.change));
+        List<Pair> found = keys.below(prefix);
+        found.removeIf(pair -> pair.revision() > at);
+        for (KeyChange change : firstLater.values()) {
+            if (change.before() != null) {
+                found.add(change.before());
+            }
+        }
+        return found;
+    }
+
+    /** The deletions of keys that were gone at a revision, and whose values etcd still has. */
+    public synchronized List<Pair> deleted(String prefix, long at) {
+        if (journal.head() < at) {
+            return List.of();
+        }
+        Map<String, Pair> last = new HashMap<>();
+        for (Entry entry : journal.newestFirst()) {
+            if (entry.revision() <= at
+                    && entry.revision() > compacted
+                    && entry.key().startsWith(prefix)) {
+                last.putIfAbsent(entry.key(), entry.change.after());
+            }
+        }
+        return last.values().stream().filter(Pair::deleted).toList();
+    }
+
+    /** The journal's last change of a key up to a revision. */
+    public synchronized @Nullable KeyChange lastChange(String key, long at) {
+        return entriesOf(key)
+                .filter(entry -> entry.revision() <= at)
+                .map(entry -> entry.change)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The journal's writes of a key, newest first. */
+    public synchronized List<Write> writesOf(String key, int limit) {
+        return entriesOf(key).limit(limit).map(entry -> entry.confirmedBy(requests)).toList();
+    }
+
+    private Stream<Entry> entriesOf(String key) {
+        return journal.newestFirst().stream().filter(entry -> entry.key().equals(key));
+    }
+
+    /** The writes from a revision on. */
+    public synchronized Excerpt since(long from) {
+        List<Write> writes =
+                journal.newestFirst().stream()
+                        .takeWhile(entry -> entry.revision() >= from)
+                        .map(entry -> entry.confirmedBy(requests))
+                        .toList();
+        return new Excerpt(
+                writes.reversed(),
+                journal.base() + 1,
+                journal.head(),
+                epoch,
+                journal.added() - writes.size());
+    }
+}

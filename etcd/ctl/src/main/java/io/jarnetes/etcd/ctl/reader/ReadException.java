@@ -1,0 +1,35 @@
+package io.jarnetes.etcd.ctl.reader;
+
+import org.jspecify.annotations.Nullable;
+
+/** A store can't be read. */
+public final class ReadException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    public enum Reason {
+        COMPACTED,
+        FUTURE_REVISION,
+        UNAVAILABLE
+    }
+
+    private final Reason reason;
+
+    /**
+     * @param text the error, in etcd's words if it is one of etcd's
+     */
+    ReadException(@Nullable String text) {
+        super(text, null, false, false);
+        if (String.valueOf(text).endsWith("has been compacted")) {
+            reason = Reason.COMPACTED;
+        } else {
+            reason =
+                    String.valueOf(text).endsWith("a future revision")
+                            ? Reason.FUTURE_REVISION
+                            : Reason.UNAVAILABLE;
+        }
+    }
+
+    public Reason reason() {
+        return reason;
+    }
+}

@@ -1,0 +1,91 @@
+package io.jarnetes.etcd.ctl.reader;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of an etcd and their history. Any thread may call it; failures are {@link
+ * ReadException}s. Revision 0 stands for the current one.
+ */
+public interface StoreReader extends AutoCloseable {
+
+    /**
+     * How far the store is.
+     *
+     * @param hasLeader true for a file, which needs none
+     */
+    record Position(long cluster, long revision, boolean hasLeader) {}
+
+    /**
+     * A lease's time to live, in seconds.
+     *
+     * @param left -1 if the lease has ended; null in a file, where no time passes
+     */
+    record LeaseTime(@Nullable Long left, long granted) {}
+
+    /** The writes to all keys, in order; for one thread. */
+    interface Changes extends AutoCloseable {
+        /** The next whole revisions; empty if none comes within that time. */
+        List<KeyChange> next(Duration wait);
+
+        @Override
+        void close();
+    }
+
+    /** The latest that is known, which may be a second old. */
+    Position position();
+
+    @Nullable Pair get(String key, long revision);
+
+    /**
+     * Passes on the keys with this prefix, in order and without values.
+     *
+     * @return the revision at which they were read
+     */
+    long keys(String prefix, long revision, Consumer<Pair> taker);
+
+    Changes changes(long from);
+
+    LeaseTime lease(long id);
+
+    /**
+     * The revision of the last compaction, or 0. No cheap request tells it, so it is found by
+     * bisection; while it stays the same, that takes one read.
+     *
+     * @param known an earlier result, or 0
+     * @param current a revision that the store has reached
+     */
+    default long compacted(long known, long current) {
+        long gone = Math.max(known, 1);
+        if (readable(gone)) {
+            return known;
+        }
+        long there = current;
+        while (there - gone > 1) {
+            long middle = gone + (there - gone) / 2;
+            if (readable(middle)) {
+                there = middle;
+            } else {
+                gone = middle;
+            }
+        }
+        return there;
+    }
+
+    private boolean readable(long revision) {
+        try {
+            get(PolledMember.FIRST_KEY, revision);
+            return true;
+        } catch (ReadException e) {
+            if (e.reason() == ReadException.Reason.COMPACTED) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    void close();
+}

@@ -1,0 +1,182 @@
+package io.jarnetes.launcher.registry;
+
+import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.base.Invocation;
+import io.jarnetes.base.flags.Flag;
+import io.jarnetes.base.log.KlogLog;
+import io.jarnetes.console.Console;
+import io.jarnetes.console.ConsoleConfig;
+import io.jarnetes.console.Source;
+import io.jarnetes.console.StoreViews;
+import io.jarnetes.console.TokenFile;
+import io.jarnetes.console.http.Feature;
+import io.jarnetes.console.writes.Requests;
+import io.jarnetes.etcd.ctl.client.ClientConfig;
+import io.jarnetes.etcd.ctl.reader.ReadException;
+import io.jarnetes.etcd.ctl.reader.SnapshotReader;
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.commands.CommandName;
+import io.jarnetes.launcher.commands.OwnCommand;
+import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.text.UserException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** {@code jarnetes console}: serves the console for any etcd, or for a snapshot file. */
+public final class ConsoleCommand extends OwnCommand {
+
+    private static final String USAGE =
+            """
+            Usage:
+              jarnetes console [--endpoints URLS]
+              jarnetes console --snapshot FILE
+
+            Serves a web page that shows etcd's keys, their history and who writes them, and prints
+            its address. It finds etcd as `jarnetes registry` does, and runs until Ctrl-C.
+            """;
+
+    private static final String ALL_ADDRESSES = "0.0.0.0";
+
+    private final RegistrySource source = new RegistrySource(flags);
+    private final Flag<String> snapshot =
+            flags.string(
+                    "snapshot",
+                    "",
+                    "A file of `etcdctl snapshot save` to show instead of a running etcd.");
+    private final Flag<Integer> port =
+            flags.port("port", 0, "The page's port; without it, a free one.");
+    private final Flag<String> bindAddress =
+            flags.string(
+                    "bind-address",
+                    UpOptions.LOOPBACK,
+                    "0.0.0.0 in a container whose port is published on 127.0.0.1.");
+    private final Flag<Boolean> readOnly =
+            flags.bool(
+                    "read-only", false, "Refuse changes to the cluster, and keep Secrets masked.");
+    private final Flag<String> tokenFile =
+            flags.string(
+                    "token-file",
+                    "",
+                    "Keeps the address's token across restarts; it is created if it is missing.");
+
+    public ConsoleCommand() {
+        super("console", USAGE);
+    }
+
+    @Override
+    protected int run(Invocation invocation, List<String> words) {
+        flagsOnly(words);
+        InetSocketAddress address = address(invocation.env());
+        if (snapshot.changed()) {
+            StoredValues values = source.valuesOfFile();
+            try (SnapshotReader file = open(snapshot.get())) {
+                ConsoleConfig config = config(invocation, address);
+                serve(
+                        invocation,
+                        config,
+                        () ->
+                                features(
+                                        Source.snapshot(snapshot.get(), file, values),
+                                        null,
+                                        config));
+            }
+        } else {
+            RegistrySource.Source found = source.find(invocation.env());
+            found.etcd().checkFiles();
+            StoredValues values = found.values();
+            ConsoleConfig config = config(invocation, address);
+            serve(
+                    invocation,
+                    config,
+                    () ->
+                            features(
+                                    Source.etcd(
+                                            found.etcd(),
+                                            values,
+                                            source.registryFlags(),
+                                            source.etcdctlFlags()),
+                                    found.etcd(),
+                                    config));
+        }
+        return 0;
+    }
+
+    /**
+     * @param etcd null for a snapshot file
+     */
+    private static List<Feature> features(
+            Source store, @Nullable ClientConfig etcd, ConsoleConfig config) {
+        return List.of(new StoreViews(store, config, Requests.NONE));
+    }
+
+    private static void serve(
+            Invocation invocation, ConsoleConfig config, Supplier<List<Feature>> features) {
+        try (Console console = Console.start(config, features)) {
+            invocation.out().println("The console is at " + console.address());
+            invocation.out().flush();
+            invocation.stop().join();
+        } catch (IOException e) {
+            throw new UserException(
+                    "--port "
+                            + config.address().getPort()
+                            + ": "
+                            + Sentence.of(e)
+                            + "; choose another one, or 0 for a free one",
+                    e);
+        }
+    }
+
+    private ConsoleConfig config(Invocation invocation, InetSocketAddress address) {
+        try {
+            return new ConsoleConfig(
+                    address,
+                    tokenFile.changed()
+                            ? TokenFile.readOrCreate(Path.of(tokenFile.get()))
+                            : Console.newToken(),
+                    readOnly.get(),
+                    CommandName.of(invocation.env()).text(),
+                    new KlogLog(invocation.err(), false, 0, "console"));
+        } catch (IOException | IllegalArgumentException e) {
+            throw new UserException("--token-file: " + Sentence.of(e), e);
+        }
+    }
+
+    private InetSocketAddress address(Map<String, String> env) {
+        String host = bindAddress.get();
+        if (!host.equals(UpOptions.LOOPBACK) && !(host.equals(ALL_ADDRESSES) && inContainer(env))) {
+            throw new UserException(
+                    "--bind-address %s: the console has no TLS, so it listens on 127.0.0.1, or in a container on 0.0.0.0; from another machine, forward its port with ssh -L"
+                            .formatted(host));
+        }
+        return new InetSocketAddress(host, port.get());
+    }
+
+    /** By the marks of Docker and Podman, and the variable that others set. */
+    private static boolean inContainer(Map<String, String> env) {
+        return Files.exists(Path.of("/.dockerenv"))
+                || Files.exists(Path.of("/run/.containerenv"))
+                || env.containsKey("container");
+    }
+
+    private static SnapshotReader open(String file) {
+        if (!Files.isRegularFile(Path.of(file))) {
+            throw new UserException(
+                    "--snapshot %s: there is no such file; `jarnetes etcdctl snapshot save FILE` makes one"
+                            .formatted(file));
+        }
+        try {
+            return SnapshotReader.open(Path.of(file));
+        } catch (ReadException e) {
+            throw new UserException(
+                    "--snapshot needs a snapshot of etcd, or the db file of a stopped member: "
+                            + e.getMessage(),
+                    e);
+        }
+    }
+}
