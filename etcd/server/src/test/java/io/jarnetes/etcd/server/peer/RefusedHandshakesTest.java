@@ -87,16 +87,14 @@ class RefusedHandshakesTest {
     }
 
     private void refuse() {
-        try {
-            while (true) {
-                try (var socket = peer.accept()) {
-                    socket.getOutputStream().write(HANDSHAKE_FAILURE);
-                    socket.getInputStream().readAllBytes();
-                }
-                refused.release();
+        while (!peer.isClosed()) {
+            try (var socket = peer.accept()) {
+                socket.getOutputStream().write(HANDSHAKE_FAILURE);
+                socket.getInputStream().readAllBytes();
+            } catch (IOException _) {
+                // The client has reset the connection, or the test has ended.
             }
-        } catch (IOException e) {
-            // The test has ended.
+            refused.release();
         }
     }
 
