@@ -13,6 +13,12 @@
 
   <dependencies>
     <dependency>
+      <!-- index.html and package.json name the same version. -->
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>preact</artifactId>
+      <version>10.28.0</version>
+    </dependency>
+    <dependency>
       <groupId>io.jarnetes</groupId>
       <artifactId>base</artifactId>
     </dependency>

@@ -156,6 +156,14 @@
                   </excludes>
                 </filter>
                 <filter>
+                  <artifact>org.webjars.npm:preact</artifact>
+                  <includes>
+                    <include>**/preact.module.js</include>
+                    <include>**/hooks.module.js</include>
+                    <include>**/LICENSE</include>
+                  </includes>
+                </filter>
+                <filter>
                   <artifact>org.bouncycastle:*</artifact>
                   <excludes>
                     <exclude>org/bouncycastle/pqc/**</exclude>

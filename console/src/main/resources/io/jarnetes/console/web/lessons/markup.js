@@ -1,0 +1,47 @@
+import { h } from "preact";
+import { t } from "../core/language.js";
+import { link } from "../core/route.js";
+import { CommandLine } from "../ui/commands.js";
+import { Check } from "./check.js";
+
+const TAGS =
+  /^(h[234]|p|[uo]l|li|strong|em|code|blockquote|[hb]r|table|thead|tbody|t[rhd]|details|summary)$/;
+
+/**
+ * Builds a lesson from the server's tree, with known elements and no attributes but links.
+ *
+ * @param {Api.Node} node
+ * @param {string} id the lesson's
+ * @returns {Children}
+ */
+export function showNode(node, id) {
+  if (typeof node === "string") return node;
+  if ("commands" in node) return h(Block, { block: node, id });
+  const children = node.children?.map((child) => showNode(child, id));
+  if (node.lesson)
+    return h("a", { href: link("lessons", { id: node.lesson, lang: node.lang }) }, children);
+  if (/^https?:\/\//.test(node.href ?? ""))
+    return h("a", { href: node.href, target: "_blank", rel: "noreferrer" }, children);
+  return TAGS.test(node.tag) ? h(node.tag, null, children) : children;
+}
+
+/** @param {{ block: Api.Block, id: string }} props */
+function Block({ block: { info, text, commands, check }, id }) {
+  const typed = info === "sh" ? [{ command: text.trimEnd(), output: "" }] : commands;
+  return h(
+    "div",
+    { class: "block" },
+    info.endsWith(" docker") && h("p", { class: "caption" }, t("dockerOnly")),
+    h(
+      "div",
+      { class: "terminal" },
+      typed.length > 0
+        ? typed.map(({ command, output }) => [
+            h(CommandLine, { command }),
+            output && h("pre", null, output),
+          ])
+        : h("pre", null, text),
+    ),
+    check !== null && h(Check, { id, check }),
+  );
+}

@@ -1,0 +1,10 @@
+export default /** @satisfies {Texts} */ ({
+  introduction: ["Before you begin", "開始之前"],
+  nextLesson: ["Next: {title}", "下一課：{title}"],
+  check: ["Check this step", "檢查這個步驟"],
+  checking: ["Looking at the cluster…", "正在查看 cluster…"],
+  holds: ["Done", "完成"],
+  notYet: ["Not yet", "還沒完成"],
+  heldBefore: ["Passed earlier", "先前已通過"],
+  dockerOnly: ["With Docker Compose", "使用 Docker Compose"],
+});

@@ -1,0 +1,159 @@
+import { Fragment, h } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { formatNumber, t } from "../core/language.js";
+import { useQuery } from "../core/query.js";
+import { link, linkWith, positive } from "../core/route.js";
+import { useCommand } from "../ui/commands.js";
+import { Badge, Facts, Tabs, Toggle, moveByArrows } from "../ui/controls.js";
+import { Empty, Notice, whenLoaded } from "../ui/states.js";
+import { Difference } from "../values/difference.js";
+import { WriteRow, authorOf } from "../values/writes.js";
+import { Code, HexDump } from "../values/code.js";
+import { useValuePane } from "../values/value-pane.js";
+
+const LEASE_MILLIS = 1000;
+
+/** @param {ViewProps} props */
+export function KeyPanel({ params, info, state }) {
+  const { key = "" } = params;
+  const rev = positive(params.rev);
+  const [leased, setLeased] = useState(false);
+  const result = useQuery(
+    "registry/object",
+    { key, rev },
+    {
+      version: `${state.compacted} ${rev ?? state.revision}`,
+      everyMillis: leased ? LEASE_MILLIS : undefined,
+    },
+  );
+  useEffect(() => setLeased((result.data?.lease?.ttl ?? -1) >= 0), [result]);
+  if (result.error?.code === "not-found") {
+    return h(
+      Empty,
+      { icon: "clock", title: t("absentKey") },
+      h("code", null, key),
+      t("absentKeyAdvice"),
+    );
+  }
+  return whenLoaded(result, (value) => h(Stored, { params, info, state, value }));
+}
+
+/** @param {ViewProps & { value: Api.Value }} props */
+function Stored({ params, info: { readOnly }, state, value }) {
+  const { key = "" } = params;
+  const written = value.deletedAt ?? value.revision;
+  const history = useQuery(
+    "registry/history",
+    { key },
+    { version: `${written} ${state.compacted}` },
+  );
+  const write = history.data?.writes.find(({ revision }) => revision === written);
+  const tabs = {
+    value: value.language === "yaml" ? "YAML" : t("value"),
+    raw: t("raw"),
+    diff: t("difference"),
+    history: t("history"),
+  };
+  const tab = Object.keys(tabs).find((name) => name === params.tab) ?? "value";
+  const managedFields = Boolean(params.fields);
+  const pane = {
+    params: { key, rev: positive(params.rev), managedFields },
+    readOnly,
+    version: written,
+  };
+  return h(
+    Fragment,
+    null,
+    h(Summary, { name: key, value, write }),
+    h(
+      Tabs,
+      { tabs, current: tab },
+      value.object &&
+        (tab === "value" || tab === "diff") &&
+        h(Toggle, { param: "fields" }, "managedFields"),
+    ),
+    tab === "value" && h(Decoded, pane),
+    tab === "raw" && h(Raw, pane),
+    tab === "diff" && h(Difference, { params: { key, to: written, managedFields }, readOnly }),
+    tab === "history" && whenLoaded(history, (data) => h(History, { ...data, written })),
+  );
+}
+
+/** @param {{ name: string, value: Api.Value, write?: Api.Write }} props */
+function Summary({ name, value, write }) {
+  const ripple = write && link("ripple", { from: write.revision, rev: write.revision, key: name });
+  return h(
+    "div",
+    { class: "panel-head" },
+    h(
+      "div",
+      { class: "line" },
+      h("h1", { class: "grow key" }, name),
+      value.deletedAt && h(Badge, { tone: "bad" }, t("deletedAt", { revision: value.deletedAt })),
+      value.encryption &&
+        h(Badge, { tone: "warn", icon: "lock" }, t("encrypted", value.encryption)),
+      h(Badge, { tone: "accent" }, t(`format.${value.format}`)),
+    ),
+    h(Facts, {
+      facts: [
+        [t("revision"), value.revision],
+        [t("createdAt"), value.created],
+        [t("version"), value.version],
+        [t("bytes"), formatNumber(value.bytes)],
+        [t("lease"), value.lease && describeLease(value.lease)],
+        [t("author"), write && h("a", { href: ripple, title: t("toRipple") }, authorOf(write))],
+      ],
+    }),
+  );
+}
+
+/** @param {NonNullable<Api.Value["lease"]>} lease */
+function describeLease({ id, ttl }) {
+  return ttl === null ? id : t(ttl < 0 ? "leaseExpired" : "leaseLeft", { id, ttl });
+}
+
+/** @typedef {{ params: Params, readOnly: boolean, version: number }} Pane */
+
+/** @param {Pane} props */
+function Decoded(props) {
+  return useValuePane({
+    ...props,
+    path: "registry/object",
+    show: (value) =>
+      value.bytes === 0
+        ? h(Notice, null, t("emptyValue"))
+        : h(Code, { text: value.text, yaml: value.language === "yaml" }),
+  });
+}
+
+/** @param {Pane} props */
+function Raw(props) {
+  return useValuePane({
+    ...props,
+    path: "registry/raw",
+    show: ({ base64 }) => h(HexDump, { base64 }),
+  });
+}
+
+/** @param {Api.History & { written: number }} props */
+function History({ writes, complete, commands, written }) {
+  useCommand(commands[0]);
+  const rows = writes.map((write) =>
+    h(
+      WriteRow,
+      {
+        key: write.revision,
+        write,
+        href: linkWith({ rev: write.revision, tab: "diff" }),
+        current: write.revision === written,
+      },
+      h("strong", null, t(`event.${write.event}`)),
+    ),
+  );
+  return h(
+    "div",
+    { class: "scroll list", onKeyDown: moveByArrows },
+    rows.reverse(),
+    !complete && h(Notice, null, t("historyEnds")),
+  );
+}

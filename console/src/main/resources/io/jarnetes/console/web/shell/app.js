@@ -1,0 +1,64 @@
+import { Fragment, h } from "preact";
+import { useEffect, useErrorBoundary } from "preact/hooks";
+import { chooseLanguage, t } from "../core/language.js";
+import { useRoute } from "../core/route.js";
+import { CommandBar } from "../ui/commands.js";
+import { Empty, Notice } from "../ui/states.js";
+import { useConnection } from "../core/connection.js";
+import { LessonsView } from "../lessons/view.js";
+import { RaftView } from "../raft/view.js";
+import { RegistryView } from "../registry/view.js";
+import { RippleView } from "../ripple/view.js";
+import { Header, VIEW_NAMES } from "./header.js";
+
+/** @import { Connection } from "../core/connection.js" */
+
+/** @type {Record<typeof VIEW_NAMES[number], import("preact").FunctionComponent<ViewProps>>} */
+const VIEWS = { registry: RegistryView, ripple: RippleView, raft: RaftView, lessons: LessonsView };
+
+export function App() {
+  const { view, params } = useRoute();
+  const connection = useConnection();
+  const name = VIEW_NAMES.find((known) => known === view);
+  chooseLanguage(params.lang);
+  const title = name ? `${t(`view.${name}`)} · Jarnetes` : "Jarnetes";
+  useEffect(() => {
+    document.title = title;
+  }, [title]);
+  return h(
+    Fragment,
+    null,
+    h(Header, { view, connection }),
+    h("div", { class: "trouble", role: "alert" }, trouble(connection, view)),
+    h(CommandBar, { key: view }, h("main", null, h(Content, { name, params, connection }))),
+  );
+}
+
+/**
+ * @param {Connection} connection
+ * @param {string} view
+ */
+function trouble({ phase, state }, view) {
+  if (phase === "offline") return h(Notice, { tone: "bad" }, t("advice.offline"));
+  // Raft says so itself, and its buttons shouldn't move under the pointer.
+  if (phase !== "open" || view === "raft") return null;
+  if (state?.status === "no-quorum") return h(Notice, { tone: "warn" }, t("advice.no-quorum"));
+  return (
+    state?.status === "unreachable" &&
+    h(Notice, { tone: "bad" }, t("advice.unreachable"), " ", state.message)
+  );
+}
+
+/** @param {{ name?: keyof VIEWS, params: ViewProps["params"], connection: Connection }} props */
+function Content({ name, params, connection: { phase, info, state } }) {
+  const [crash] = useErrorBoundary((error) => reportError(error));
+  if (crash) return h(Empty, { icon: "warning", title: t("failed") }, t("reload"));
+  if (phase === "unauthorized")
+    return h(Empty, { icon: "lock", title: t("locked") }, t("lockedAdvice"));
+  if (!name) return h(Empty, { icon: "search", title: t("noView") }, t("noViewAdvice"));
+  if (!info || !state)
+    return h(Empty, { icon: "clock", title: t("status.connecting") }, t("retrying"));
+  // After a restore, the same revision may mean other data.
+  const key = name === "registry" || name === "ripple" ? state.epoch : name;
+  return h(VIEWS[name], { key, params, info, state });
+}

@@ -1,0 +1,55 @@
+import { h } from "preact";
+import { t } from "../core/language.js";
+import { Icon } from "../ui/icon.js";
+
+/** @param {Api.Write} write one revision can write several keys */
+export function writeId(write) {
+  return `${write.revision} ${write.key}`;
+}
+
+/** @param {Api.Write} write */
+export function titleOf({ object, key }) {
+  return object ? `${object.kind} ${object.name}` : key;
+}
+
+/** @param {Api.Write} write */
+export function authorOf({ author }) {
+  const what = author.name || t(`lane.${author.lane}`);
+  return author.inferred ? t("inferred", { what }) : what;
+}
+
+/**
+ * The sign of a write: hollow for Events and leases, and dashed if its author is inferred.
+ *
+ * @param {{ write: Api.Write }} props
+ */
+export function Mark({ write: { event, author, object, noise } }) {
+  return h(
+    "span",
+    {
+      class: `mark lane-${author.lane}`,
+      role: "img",
+      "aria-label": t(`event.${event}`),
+      "data-minor": noise || object?.kind === "Event",
+      "data-inferred": author.inferred,
+    },
+    h(Icon, { name: event }),
+  );
+}
+
+/** @param {{ write: Api.Write, href: string, current: boolean, children?: Children }} props */
+export function WriteRow({ write, href, current, children }) {
+  return h(
+    "a",
+    { class: `row write lane-${write.author.lane}`, href, "aria-current": current },
+    h("span", { class: "number" }, write.revision),
+    h(Mark, { write }),
+    h(
+      "span",
+      { class: "grow clip" },
+      children,
+      h("span", { class: "muted" }, " ", write.note ?? write.changed.join(", ")),
+    ),
+    h("span", { class: "author clip" }, authorOf(write)),
+  );
+}

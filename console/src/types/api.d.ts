@@ -1,0 +1,230 @@
+/** The JSON that the console's server sends. Times are milliseconds since 1970. */
+declare namespace Api {
+  interface Info {
+    source: { kind: "up" | "etcd" | "snapshot"; name: string };
+    readOnly: boolean;
+    command: string;
+  }
+  interface State {
+    status: "loading" | "ok" | "no-quorum" | "unreachable";
+    message: string | null;
+    revision: number;
+    compacted: number;
+    oldest: number;
+    keys: number;
+    epoch: number;
+  }
+  /** Lines that do the same as the request, quoted for the shell, the best first. */
+  interface Commands {
+    commands: string[];
+  }
+
+  interface Entry {
+    name: string;
+    key: string;
+    folder: boolean;
+    count: number;
+    revision: number;
+    deleted: boolean;
+    leased: boolean;
+  }
+  interface Tree extends Commands {
+    count: number;
+    entries: Entry[];
+    next: string | null;
+  }
+  interface Ref {
+    kind: string;
+    namespace: string;
+    name: string;
+    uid: string;
+  }
+  interface Content extends Commands {
+    masked: boolean;
+    truncated: boolean;
+    problem?: string | null;
+  }
+  interface Value extends Content {
+    revision: number;
+    created: number;
+    version: number;
+    deletedAt: number | null;
+    bytes: number;
+    format: "JSON" | "protobuf" | "text" | "binary" | "unknown";
+    encryption: { provider: string; keyName: string } | null;
+    object: Ref | null;
+    lease: { id: string; ttl: number | null } | null;
+    text: string;
+    language: "yaml" | "text";
+  }
+  interface Raw extends Content {
+    base64: string;
+  }
+  interface Diff extends Content {
+    from: number;
+    to: number;
+    lines: { op: " " | "+" | "-" | "@"; text: string }[];
+  }
+  interface History extends Commands {
+    writes: Write[];
+    compacted: number;
+    complete: boolean;
+  }
+
+  type Lane = "client" | "apiserver" | "controllers" | "scheduler" | "nodes" | "etcd" | "unknown";
+  interface Write {
+    revision: number;
+    key: string;
+    event: "created" | "changed" | "deleted";
+    time: number | null;
+    object: Ref | null;
+    owner: Ref | null;
+    root: Ref | null;
+    author: {
+      lane: Lane;
+      name: string;
+      evidence: "request" | "object" | "rule" | "none";
+      inferred: boolean;
+    };
+    changed: string[];
+    note: string | null;
+    noise: boolean;
+  }
+  interface Ripple extends Commands {
+    writes: Write[];
+    noise: number;
+    omitted: number;
+    oldest: number;
+  }
+  interface Step {
+    step:
+      | "request"
+      | "store"
+      | "propose"
+      | "send"
+      | "append"
+      | "answer"
+      | "commit"
+      | "apply"
+      | "watch"
+      | "stored"
+      | "respond"
+      | "notify";
+    who: string;
+    peer: string | null;
+    millis: number;
+    count: number | null;
+    inferred: boolean;
+  }
+  interface Way {
+    reason: "not-in-process" | "not-recorded" | null;
+    index: number | null;
+    term: number | null;
+    leader: string | null;
+    totalMillis: number | null;
+    steps: Step[];
+  }
+
+  type Role = "leader" | "follower" | "candidate" | "pre-candidate" | "learner";
+  type ActionName =
+    | "stop"
+    | "kill"
+    | "start"
+    | "pause"
+    | "unpause"
+    | "cut"
+    | "connect"
+    | "slow"
+    | "unslow"
+    | "move-leader"
+    | "mend";
+  interface Action {
+    action: ActionName;
+    command: string;
+    enabled: boolean;
+  }
+  interface Member {
+    name: string;
+    id: string;
+    endpoint: string;
+    state: "running" | "paused" | "stopped" | "killed" | "starting" | "unreachable";
+    cut: boolean;
+    delayMillis: number;
+    error: string | null;
+    role: Role | null;
+    term: number | null;
+    lastIndex: number | null;
+    commit: number | null;
+    applied: number | null;
+    log: { index: number; term: number }[];
+    actions: Action[];
+  }
+  interface Raft {
+    now: number;
+    leader: string | null;
+    quorum: boolean;
+    majority: number;
+    inProcess: boolean;
+    unavailable: "snapshot" | null;
+    members: Member[];
+    mend: Action | null;
+  }
+  interface Message {
+    message: string;
+    term: number;
+    index: number;
+    entries: number;
+    reject: boolean;
+  }
+  type RaftEvent = { seq: number; at: number; member: string } & (
+    | { type: "role"; role: Role; term: number; leader: string | null }
+    | { type: "vote"; term: number; candidate: string }
+    | ({ type: "message"; to: string } & Message)
+    | ({ type: "receive"; from: string } & Message)
+    | { type: "append"; last: number }
+    | { type: "commit"; index: number }
+    | { type: "apply"; index: number }
+    | { type: "fault"; action: ActionName }
+  );
+
+  interface Block {
+    tag: "block";
+    info: string;
+    text: string;
+    commands: { command: string; output: string }[];
+    check: number | null;
+  }
+  interface Element {
+    tag: string;
+    children?: Node[];
+    href?: string;
+    lesson?: string;
+    lang?: string;
+  }
+  type Node = string | Block | Element;
+  interface Lesson {
+    id: string;
+    number: number | null;
+    title: string;
+  }
+
+  /** The answers, by their paths below /api. */
+  interface Routes {
+    session: { proof: string };
+    info: Info;
+    "registry/tree": Tree;
+    "registry/object": Value;
+    "registry/raw": Raw;
+    "registry/history": History;
+    "registry/diff": Diff;
+    ripple: Ripple;
+    "ripple/starts": { writes: Write[] };
+    way: Way;
+    raft: Raft;
+    "raft/action": { command: string };
+    "raft/events": { next: number; skipped: number; events: RaftEvent[] };
+    lessons: { lessons: Lesson[] };
+    lesson: Lesson & { body: Node[] };
+    "lesson/check": { holds: boolean; why: string };
+  }
+}
