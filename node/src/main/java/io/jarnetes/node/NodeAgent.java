@@ -49,6 +49,8 @@ final class NodeAgent implements AutoCloseable {
     private final Informer pods;
     private final PodAdmission admission;
     private final PodEvents podEvents;
+    private final NodeLogs logs;
+    private final boolean tainted;
     private final ReconcileLoop<String> loop;
 
     /**
@@ -62,14 +64,17 @@ final class NodeAgent implements AutoCloseable {
 
     NodeAgent(
             SimulatedNode node,
-            String version,
+            SimulatedNodesConfig config,
+            LogServer logServer,
             ClientLoop network,
             ScheduledExecutorService timer,
             ServerTime time,
             Log log,
             Supervisor supervisor)
             throws IOException {
+        String version = config.kubeletVersion();
         this.node = node;
+        this.tainted = config.tainted();
 
         this.clock = time.clock();
         this.monotonic = time.monotonic();
@@ -87,7 +92,14 @@ final class NodeAgent implements AutoCloseable {
                         supervisor);
         this.addresses = new NodeAddresses(node.index());
         this.nodeStatus =
-                new NodeStatus(client, node.name(), addresses.node(), version, time, this.log);
+                new NodeStatus(
+                        client,
+                        node.name(),
+                        addresses.node(),
+                        logServer.address(),
+                        version,
+                        time,
+                        this.log);
         this.pods =
                 new Informer(
                         client,
@@ -97,6 +109,8 @@ final class NodeAgent implements AutoCloseable {
                         log,
                         supervisor);
         this.admission = new PodAdmission(pods, () -> new Node(nodeStatus.read()));
+        this.logs = new NodeLogs(node.name(), client, pods);
+        logServer.add(logs);
         this.podEvents = new PodEvents(events);
         this.loop =
                 new ReconcileLoop<>(
@@ -148,7 +162,7 @@ final class NodeAgent implements AutoCloseable {
     }
 
     private KubeObject registerOnce() {
-        ObjectNode object = NodeObject.registration(node.name());
+        ObjectNode object = NodeObject.registration(node.name(), tainted);
         object.withObjectProperty("spec").put("podCIDR", addresses.podCidr());
         object.withObjectProperty("spec").withArrayProperty("podCIDRs").add(addresses.podCidr());
         object.set("status", nodeStatus.ready(clock.instant()));
@@ -158,8 +172,22 @@ final class NodeAgent implements AutoCloseable {
             if (!e.alreadyExists()) {
                 throw e;
             }
-            return nodeStatus.report();
+            return checkTaint(nodeStatus.report());
         }
+    }
+
+    private KubeObject checkTaint(KubeObject registered) {
+        if (tainted
+                && new Node(registered)
+                        .taints().stream()
+                                .noneMatch(taint -> taint.key().equals(NodeObject.SIMULATED))) {
+            log.error(
+                    "A node that exists may not taint itself",
+                    "run",
+                    "kubectl taint node %s %s=true:NoSchedule"
+                            .formatted(node.name(), NodeObject.SIMULATED));
+        }
+        return registered;
     }
 
     private void reconcile(String key) {
@@ -312,10 +340,12 @@ final class NodeAgent implements AutoCloseable {
                 }
             }
             loop.add(after.key());
+            logs.changed(after);
         }
 
         @Override
         public void deleted(KubeObject pod) {
+            logs.changed(pod);
             deletions.remove(pod.uid());
             starts.remove(pod.uid());
             admission.forget(pod.uid());

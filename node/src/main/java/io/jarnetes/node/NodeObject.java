@@ -3,6 +3,7 @@ package io.jarnetes.node;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
+import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
@@ -14,7 +15,9 @@ final class NodeObject {
     private static final String OS = "linux";
     private static final String ARCHITECTURE = "amd64";
     private static final String CONTAINER_RUNTIME = "simulated://1.0.0";
-    private static final int KUBELET_PORT = 10250;
+
+    /** The key of the label and the taint. They are for users; the API server trusts neither. */
+    static final String SIMULATED = "jarnetes.io/simulated";
 
     /** The API server refuses these kinds of resizing for nodes that don't declare them. */
     private static final List<String> FEATURES =
@@ -25,7 +28,8 @@ final class NodeObject {
     private NodeObject() {}
 
     /** The object with which a node registers. */
-    static ObjectNode registration(String name) {
+    static ObjectNode registration(String name, boolean tainted) {
+        ObjectNode taint = Json.of("key", SIMULATED, "value", "true", "effect", "NoSchedule");
         return Json.of(
                 "metadata",
                 Json.of(
@@ -36,23 +40,25 @@ final class NodeObject {
                         "annotations",
                         Json.of("volumes.kubernetes.io/controller-managed-attach-detach", "true")),
                 "spec",
-                Trees.object());
+                tainted ? Json.of("taints", Trees.array().add(taint)) : Trees.object());
     }
 
     static ObjectNode labels(String name) {
         return Json.of(
-                "beta.kubernetes.io/arch", ARCHITECTURE,
-                "beta.kubernetes.io/os", OS,
-                "kubernetes.io/arch", ARCHITECTURE,
-                "kubernetes.io/hostname", name,
-                "kubernetes.io/os", OS);
+                        "beta.kubernetes.io/arch", ARCHITECTURE,
+                        "beta.kubernetes.io/os", OS,
+                        "kubernetes.io/arch", ARCHITECTURE,
+                        "kubernetes.io/hostname", name,
+                        "kubernetes.io/os", OS)
+                .put(SIMULATED, "true");
     }
 
     /** The whole status, with all conditions good. */
-    static ObjectNode status(String name, String address, String version, Instant now) {
+    static ObjectNode status(
+            String name, String address, InetSocketAddress logs, String version, Instant now) {
         return Json.of(
                 "addresses",
-                addresses(name, address),
+                addresses(logs.getAddress().getHostAddress(), address),
                 "allocatable",
                 allocatable(),
                 "capacity",
@@ -60,7 +66,7 @@ final class NodeObject {
                 "conditions",
                 conditions(now, now),
                 "daemonEndpoints",
-                Json.of("kubeletEndpoint", Json.of("Port", KUBELET_PORT)),
+                Json.of("kubeletEndpoint", Json.of("Port", logs.getPort())),
                 "declaredFeatures",
                 FEATURES,
                 "nodeInfo",
@@ -72,10 +78,11 @@ final class NodeObject {
         return resources("3920m", "7910Mi", "93492209510");
     }
 
-    private static ArrayNode addresses(String name, String address) {
+    /** API servers prefer the host name, so that is the real address, at which logs are served. */
+    private static ArrayNode addresses(String host, String address) {
         return Trees.array()
                 .add(Json.of("type", "InternalIP", "address", address))
-                .add(Json.of("type", "Hostname", "address", name));
+                .add(Json.of("type", "Hostname", "address", host));
     }
 
     private static ObjectNode resources(String cpu, String memory, String storage) {

@@ -9,10 +9,13 @@ import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.tls.Subjects;
 import io.jarnetes.net.kubeconfig.KubeConfig;
+import io.jarnetes.text.GoIp;
 import io.jarnetes.text.flags.FlagException;
 import io.jarnetes.text.flags.FlagSyntax;
 import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +45,17 @@ public final class NodeProgram implements Program {
                     "",
                     "Administrator's kubeconfig; if given, volumes are simulated, too, with a"
                             + " default StorageClass.");
+    private final Flag<String> address =
+            flags.string(
+                    "address",
+                    SimulatedNodesConfig.LOOPBACK,
+                    "IP address of this machine at which API servers ask for logs.");
+    private final Flag<Integer> port = flags.integer("port", 0, "Port for logs; 0 for a free one.");
+    private final Flag<Boolean> tainted =
+            flags.bool(
+                    "tainted",
+                    false,
+                    "Register with the taint jarnetes.io/simulated=true:NoSchedule, for clusters that have real nodes too.");
     private final Flag<Integer> verbosity = flags.integer("v", 0, "Log verbosity.");
     private final Flag<Boolean> help = flags.bool("help", false, "Print this text.");
 
@@ -85,13 +99,27 @@ public final class NodeProgram implements Program {
                         SimulatedNodesConfig.KUBELET_VERSION,
                         volumes.get().isEmpty()
                                 ? null
-                                : KubeConfig.load(Path.of(volumes.get()), log));
+                                : KubeConfig.load(Path.of(volumes.get()), log),
+                        logAddress(),
+                        tainted.get());
         try (SimulatedNodes running = SimulatedNodes.start(config, invocation.time(), log)) {
             running.ready().thenRun(() -> log.info("Nodes are ready", "count", nodes.size()));
             CompletableFuture.anyOf(running.failed().exceptionally(e -> null), invocation.stop())
                     .join();
             return running.failed().isDone() ? 1 : 0;
         }
+    }
+
+    private InetSocketAddress logAddress() throws IOException {
+        byte[] bytes = GoIp.orNull(address.get());
+        if (bytes == null || InetAddress.getByAddress(bytes).isAnyLocalAddress()) {
+            throw new IOException(
+                    "--address " + address.get() + ": give one IP address of this machine");
+        }
+        if (port.get() < 0 || port.get() > 65_535) {
+            throw new IOException("--port " + port.get() + ": ports go from 0 to 65535");
+        }
+        return new InetSocketAddress(InetAddress.getByAddress(bytes), port.get());
     }
 
     private static String nodeName(KubeConfig kubeconfig, String file) throws IOException {

@@ -7,6 +7,7 @@ import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
+import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +33,7 @@ final class NodeStatus {
     private final ApiClient client;
     private final String name;
     private final String address;
+    private final InetSocketAddress logs;
     private final String version;
     private final Clock clock;
     private final Clock monotonic;
@@ -47,12 +49,14 @@ final class NodeStatus {
             ApiClient client,
             String name,
             String address,
+            InetSocketAddress logs,
             String version,
             ServerTime time,
             Log log) {
         this.client = client;
         this.name = name;
         this.address = address;
+        this.logs = logs;
         this.version = version;
         this.clock = time.clock();
         this.monotonic = time.monotonic();
@@ -63,7 +67,7 @@ final class NodeStatus {
 
     /** The status of a node that has been Ready since the given time. */
     ObjectNode ready(Instant since) {
-        ObjectNode status = NodeObject.status(name, address, version, clock.instant());
+        ObjectNode status = NodeObject.status(name, address, logs, version, clock.instant());
         status.set("conditions", NodeObject.conditions(since, clock.instant()));
         return status;
     }
@@ -116,11 +120,13 @@ final class NodeStatus {
                         ? KubeObject.time(there.condition("Ready").lastTransitionTime())
                                 .orElse(clock.instant())
                         : clock.instant();
+        // A Node that an older version has registered lacks the label.
+        ObjectNode metadata = Json.of("labels", Json.of(NodeObject.SIMULATED, "true"));
         KubeObject written =
                 client.patch(
                         Resource.NODES.path("", name, "status"),
                         ApiClient.Patch.STRATEGIC,
-                        Json.of("status", ready(since)));
+                        Json.of("metadata", metadata, "status", ready(since)));
         reportedAt = monotonic.instant();
         return written;
     }

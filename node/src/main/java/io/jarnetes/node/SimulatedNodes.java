@@ -39,20 +39,29 @@ public final class SimulatedNodes implements AutoCloseable {
     private final ScheduledExecutorService heartbeats =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("node-heartbeats").daemon().factory());
+    private final LogServer logs;
     private @Nullable VolumeProvisioner provisioner;
     private volatile boolean closed;
 
-    private SimulatedNodes() {}
+    private SimulatedNodes(LogServer logs) {
+        this.logs = logs;
+    }
 
     /**
      * Starts the nodes in the background and returns at once.
      *
-     * @throws IOException if a node's credentials can't be used
+     * @throws IOException if a node's credentials can't be used, or the port for logs is taken
      */
     public static SimulatedNodes start(SimulatedNodesConfig config, ServerTime time, Log log)
             throws IOException {
         Watchdog.start();
-        SimulatedNodes nodes = new SimulatedNodes();
+        SimulatedNodes nodes =
+                new SimulatedNodes(
+                        new LogServer(
+                                config.logs(),
+                                config.nodes().getFirst().kubeconfig(),
+                                time.clock(),
+                                log));
         Supervisor supervisor = new Supervisor(log, failure -> nodes.fatal(failure, log));
         ClientLoop network = new ClientLoop();
         try {
@@ -60,7 +69,8 @@ public final class SimulatedNodes implements AutoCloseable {
                 nodes.agents.add(
                         new NodeAgent(
                                 node,
-                                config.kubeletVersion(),
+                                config,
+                                nodes.logs,
                                 network,
                                 nodes.heartbeats,
                                 time,
@@ -160,6 +170,7 @@ public final class SimulatedNodes implements AutoCloseable {
     public synchronized void close() {
         closed = true;
         heartbeats.shutdownNow();
+        logs.close();
         agents.forEach(NodeAgent::close);
         if (provisioner != null) {
             provisioner.close();

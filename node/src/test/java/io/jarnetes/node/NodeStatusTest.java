@@ -12,6 +12,7 @@ import io.jarnetes.kubeclient.ManualClock;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.KubeObject;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -36,7 +37,14 @@ class NodeStatusTest {
                         TestObjects.yaml(
                                 "{metadata: {name: a}, status: {conditions: [{type: Ready, status: Unknown}]}}")));
         NodeStatus status =
-                new NodeStatus(client, "a", "192.0.2.1", "v1", new ServerTime(wall), Log.none());
+                new NodeStatus(
+                        client,
+                        "a",
+                        "192.0.2.1",
+                        new InetSocketAddress("127.0.0.1", 1),
+                        "v1",
+                        new ServerTime(wall),
+                        Log.none());
         FutureTask<Void> keeping =
                 new FutureTask<>(() -> {
                     status.keep();

@@ -15,6 +15,8 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Whole nodes with a fake apiserver. */
 class SimulatedNodesTest {
@@ -91,6 +94,27 @@ class SimulatedNodesTest {
         Eventually.until(
                 "the default StorageClass",
                 () -> store.find(Resource.STORAGE_CLASSES, "", "standard").isPresent());
+    }
+
+    @Test
+    void nodesAreMarkedAndSayWhereTheyServeLogs() throws IOException {
+        store.put(Resource.NODES, KubeObject.of(TestObjects.yaml("{metadata: {name: old}}")));
+        start("old").ready().join();
+        assertThat(store.get(Resource.NODES, "", "old").labels())
+                .containsEntry("jarnetes.io/simulated", "true");
+
+        var node = new SimulatedNodesConfig.SimulatedNode("a", 0, server.config());
+        var config =
+                new SimulatedNodesConfig(
+                        List.of(node), "v1", null, new InetSocketAddress("127.0.0.1", 0), true);
+        running.add(SimulatedNodes.start(config, new ServerTime(), Log.none()));
+        running.getLast().ready().join();
+        JsonNode made = store.get(Resource.NODES, "", "a").tree();
+        assertThat(made.at("/metadata/labels/jarnetes.io~1simulated").asString()).isEqualTo("true");
+        assertThat(made.at("/spec/taints/0/effect").asString()).isEqualTo("NoSchedule");
+        assertThat(made.at("/status/addresses/1/address").asString()).isEqualTo("127.0.0.1");
+        new Socket("127.0.0.1", made.at("/status/daemonEndpoints/kubeletEndpoint/Port").asInt())
+                .close();
     }
 
     private static ApiException away() {

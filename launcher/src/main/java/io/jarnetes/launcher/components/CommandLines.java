@@ -181,6 +181,7 @@ public final class CommandLines {
         args.add("--enable-admission-plugins=NodeRestriction");
         if (options.nodes() > 0) {
             args.add(SIMULATED_NODES + "=" + String.join(",", nodeNames()));
+            args.add("--kubelet-certificate-authority=" + file("ca.crt"));
         }
         args.add("--client-ca-file=" + file("ca.crt"));
         if (options.temporary()) {

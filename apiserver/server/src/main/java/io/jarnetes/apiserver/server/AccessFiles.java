@@ -9,6 +9,7 @@ import io.jarnetes.apiserver.server.authentication.tokens.WebhookTokens;
 import io.jarnetes.apiserver.server.authorization.modes.AbacPolicies;
 import io.jarnetes.apiserver.server.authorization.modes.AuthorizerFile;
 import io.jarnetes.apiserver.server.config.FollowedConfig;
+import io.jarnetes.apiserver.server.nodes.KubeletTls;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.webhook.KubeconfigServer;
 import io.jarnetes.base.MonotonicClock;
@@ -42,6 +43,7 @@ import tools.jackson.databind.node.ArrayNode;
  * @param frontProxyCa the authorities of front proxies' certificates
  * @param tokens of the static token file
  * @param proxy the identity for calls to aggregated API servers
+ * @param kubelets TLS for calls to them
  * @param admission the configuration of admission plugins
  * @param issuers of trusted tokens, and the paths that need no credentials
  * @param webhook that verifies other tokens
@@ -55,6 +57,7 @@ record AccessFiles(
         @Nullable ClientCertificates frontProxyCa,
         @Nullable TokenFile tokens,
         @Nullable Supplier<Tls.Identity> proxy,
+        KubeletTls kubelets,
         AdmissionFile admission,
         @Nullable Supplier<AuthenticationFile> issuers,
         @Nullable WebhookTokens webhook,
@@ -81,6 +84,7 @@ record AccessFiles(
                 authorities(config.authentication().frontProxyCa()),
                 tokens == null ? null : TokenFile.read(tokens),
                 proxy(config.authentication()),
+                new KubeletTls(config.kubelets(), () -> identity(config.serving())),
                 AdmissionFile.read(config.admission().configuration(), log),
                 issuers(config),
                 webhook(config, log),
@@ -211,6 +215,12 @@ record AccessFiles(
                 ? null
                 : new Followed<>(
                         List.of(certificate, key), () -> Tls.Identity.read(certificate, key));
+    }
+
+    private static Tls.@Nullable Identity identity(ApiServerConfig.Serving serving) {
+        Path certificate = serving.certificate();
+        Path key = serving.key();
+        return certificate == null || key == null ? null : Tls.Identity.read(certificate, key);
     }
 
     /** The signing key, and the given public key that belongs to it. */

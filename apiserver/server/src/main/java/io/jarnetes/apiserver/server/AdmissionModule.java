@@ -21,6 +21,7 @@ import io.jarnetes.apiserver.server.authorization.Authorizer;
 import io.jarnetes.apiserver.server.listers.RegistryListers;
 import io.jarnetes.apiserver.server.listers.RegistryNamespaces;
 import io.jarnetes.apiserver.server.listers.RegistryQuotas;
+import io.jarnetes.apiserver.server.nodes.NodeRoutes;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.registry.Served;
 import io.jarnetes.apiserver.server.registry.ServedResources;
@@ -129,8 +130,13 @@ interface AdmissionModule {
     }
 
     @Provides
-    static ServiceRoutes routes(ApiServerConfig config, Listers listers, RandomGenerator random) {
-        return new ServiceRoutes(listers, Set.copyOf(config.admission().simulatedNodes()), random);
+    static ServiceRoutes routes(Listers listers, NodeRoutes nodes, RandomGenerator random) {
+        return new ServiceRoutes(listers, nodes, random);
+    }
+
+    @Provides
+    static NodeRoutes nodes(ApiServerConfig config, Listers listers, AccessFiles files) {
+        return new NodeRoutes(listers, config.kubelets(), files.kubelets());
     }
 
     @Binds

@@ -17,6 +17,7 @@ import io.jarnetes.apiserver.server.endpoints.WatchHandler;
 import io.jarnetes.apiserver.server.endpoints.encoding.PrinterTables;
 import io.jarnetes.apiserver.server.endpoints.encoding.TablePrinter;
 import io.jarnetes.apiserver.server.endpoints.request.ApiHandler;
+import io.jarnetes.apiserver.server.endpoints.request.Forwarding;
 import io.jarnetes.apiserver.server.http.HttpServer;
 import io.jarnetes.apiserver.server.http.Loops;
 import io.jarnetes.apiserver.server.http.RequestFilters;
@@ -112,6 +113,11 @@ interface ServingModule {
                 files.proxy(),
                 config.authentication().frontProxy(),
                 config.authentication().redirects());
+    }
+
+    @Provides
+    static Forwarding forwarding(FrontProxy proxy) {
+        return proxy.forwarding();
     }
 
     /** Serves resources, and forwards requests for those of aggregated servers. */

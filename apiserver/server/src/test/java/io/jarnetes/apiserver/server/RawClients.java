@@ -57,12 +57,17 @@ final class RawClients implements AutoCloseable {
 
     /** Reads the head of a response. */
     static int status(Socket socket) throws IOException {
+        return Integer.parseInt(head(socket).substring(9, 12));
+    }
+
+    /** Reads the head of a message, and returns it with {@code ~} at the end of each line. */
+    static String head(Socket socket) throws IOException {
         DataInputStream in = new DataInputStream(socket.getInputStream());
         StringBuilder head = new StringBuilder();
         while (head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
             head.append((char) in.readUnsignedByte());
         }
-        return Integer.parseInt(head.substring(9, 12));
+        return head.toString().replace("\r\n", "~");
     }
 
     void awaitClosed(int index) throws IOException {

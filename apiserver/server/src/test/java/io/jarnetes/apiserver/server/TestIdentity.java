@@ -13,6 +13,7 @@ import java.time.Clock;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 
 /** Certificates for the servers of tests. */
 public final class TestIdentity {
@@ -37,7 +38,7 @@ public final class TestIdentity {
     }
 
     /** For the JDK's HTTPS server. */
-    public static SSLContext context(Tls.Identity identity) {
+    public static SSLContext context(Tls.Identity identity, TrustManager... clients) {
         char[] password = new char[0];
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
@@ -51,7 +52,7 @@ public final class TestIdentity {
                     KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(store, password);
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys.getKeyManagers(), null, null);
+            context.init(keys.getKeyManagers(), clients.length == 0 ? null : clients, null);
             return context;
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException(e);

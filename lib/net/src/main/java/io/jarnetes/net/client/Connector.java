@@ -1,13 +1,18 @@
 package io.jarnetes.net.client;
 
 import io.jarnetes.base.tls.SocketTls;
+import io.jarnetes.net.Urls;
+import io.jarnetes.net.dial.DialRules;
 import io.jarnetes.net.dial.ProxyHandshake;
 import io.jarnetes.net.dial.SocketDialer;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -38,13 +43,14 @@ record Connector(
 
     @Override
     public KeptConnection open(TimeLimit limit, @Nullable SocketTls tls) throws IOException {
-        Socket socket = dial(limit);
+        RemoteServer.Way way = way(limit);
+        Socket socket = dial(way, limit);
         try {
             limit.guard(socket);
             if (tunnel != null) {
                 passProxy(socket, tunnel.get());
             }
-            Socket spoken = secure(socket, tls);
+            Socket spoken = secure(passGateway(socket, way), tls);
             return new KeptConnection(
                     spoken.getInputStream(), spoken.getOutputStream(), socket, tls);
         } catch (IOException | RuntimeException e) {
@@ -53,11 +59,26 @@ record Connector(
         }
     }
 
+    /** Opens a connection in its own time, which is usually shorter than the call's. */
+    KeptConnection openWithin(Duration time, TimeLimit call, @Nullable SocketTls tls)
+            throws IOException {
+        TimeLimit own = new TimeLimit(time);
+        try (own) {
+            call.guard(own::cancel);
+            return open(own, tls);
+        } catch (IOException e) {
+            boolean dialling = e instanceof ConnectException;
+            throw own.over() && !dialling
+                    ? new IOException("net/http: TLS handshake timeout", e)
+                    : e;
+        }
+    }
+
     /**
      * Runs on another thread: the system may take longer for a name than the call is allowed to.
      */
-    private List<InetSocketAddress> find(TimeLimit limit) throws IOException {
-        FutureTask<List<InetSocketAddress>> found = new FutureTask<>(route::find);
+    private static <T> T find(Callable<T> lookUp, TimeLimit limit) throws IOException {
+        FutureTask<T> found = new FutureTask<>(lookUp);
         Thread.ofVirtual().name("remote-lookup").start(found);
         try {
             return found.get(limit.left(DIAL_LIMIT).toNanos(), TimeUnit.NANOSECONDS);
@@ -73,11 +94,49 @@ record Connector(
         }
     }
 
-    private Socket dial(TimeLimit limit) throws IOException {
+    private RemoteServer.Way way(TimeLimit limit) throws IOException {
         try {
-            return SocketDialer.tcp(find(limit), limit.left(DIAL_LIMIT));
+            return find(route::way, limit);
         } catch (IOException e) {
             throw tunnel == null ? e : ProxyHandshake.unreachable(e);
+        }
+    }
+
+    private Socket dial(RemoteServer.Way way, TimeLimit limit) throws IOException {
+        RemoteServer.Gateway gateway = way.gateway();
+        try {
+            List<InetSocketAddress> addresses =
+                    gateway == null
+                            ? way.addresses()
+                            : find(() -> DialRules.lookUp(gateway.host(), gateway.port()), limit);
+            return SocketDialer.tcp(addresses, limit.left(DIAL_LIMIT));
+        } catch (IOException e) {
+            throw tunnel == null && gateway == null ? e : ProxyHandshake.unreachable(e);
+        }
+    }
+
+    private static Socket passGateway(Socket socket, RemoteServer.Way way) throws IOException {
+        RemoteServer.Gateway gateway = way.gateway();
+        if (gateway == null) {
+            return socket;
+        }
+        InetSocketAddress far = way.addresses().getFirst();
+        URI url = URI.create("https://" + Urls.hostPort(gateway.host(), gateway.port()));
+        try {
+            Socket secured = gateway.tls().connect(socket, gateway.host(), gateway.port());
+            passProxy(
+                    secured,
+                    new ProxyHandshake(url, far.getAddress().getHostAddress(), far.getPort()));
+            return secured;
+        } catch (IOException e) {
+            throw new IOException(
+                    "dial tcp "
+                            + DialRules.text(far)
+                            + " through "
+                            + url
+                            + ": "
+                            + CallErrors.greeting(e).getMessage(),
+                    e);
         }
     }
 

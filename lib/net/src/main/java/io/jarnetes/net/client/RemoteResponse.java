@@ -1,5 +1,6 @@
 package io.jarnetes.net.client;
 
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -32,6 +33,10 @@ public final class RemoteResponse implements AutoCloseable {
                 ResponseReader.hasBody(method, head.status())
                         ? connection.reader().body(head)
                         : connection.reader().empty();
+        if (head.status() == 101) {
+            // The last bytes of a client that has left must still be delivered.
+            limit.ignoreCancel();
+        }
     }
 
     public int status() {
@@ -76,9 +81,22 @@ public final class RemoteResponse implements AutoCloseable {
         return connection.in();
     }
 
-    /** After a switch of protocols: the data to the other server, which has to be flushed. */
+    /**
+     * After a switch of protocols: the data to the other server, which has to be flushed. Closing
+     * it closes the connection, and never blocks.
+     */
     public OutputStream out() {
-        return connection.out();
+        return new FilterOutputStream(connection.out()) {
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                out.write(bytes, offset, length);
+            }
+
+            @Override
+            public void close() {
+                RemoteResponse.this.close();
+            }
+        };
     }
 
     /** Keeps the connection if it can be used again. May be called from any thread. */

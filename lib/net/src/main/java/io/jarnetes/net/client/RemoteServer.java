@@ -18,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +46,33 @@ public final class RemoteServer implements AutoCloseable {
          * @throws IOException with the full reason if there is no address
          */
         List<InetSocketAddress> find() throws IOException;
+
+        /** Overridden by routes whose addresses may lie behind a gateway. */
+        default Way way() throws IOException {
+            return new Way(find(), null);
+        }
     }
+
+    /**
+     * A route that has been found.
+     *
+     * @param gateway connects to the first address; null to dial directly
+     */
+    public record Way(List<InetSocketAddress> addresses, @Nullable Gateway gateway)
+            implements Route {
+        @Override
+        public List<InetSocketAddress> find() {
+            return addresses;
+        }
+
+        @Override
+        public Way way() {
+            return this;
+        }
+    }
+
+    /** A proxy that takes HTTP's CONNECT over TLS. */
+    public record Gateway(String host, int port, SocketTls tls) {}
 
     /** Certificates that may be replaced; asked for each request. */
     @FunctionalInterface
@@ -76,6 +103,13 @@ public final class RemoteServer implements AutoCloseable {
     public static RemoteServer following(
             String authority, String name, Route route, TlsSource tls) {
         return new RemoteServer(authority, new Connector(route, tls, name, null));
+    }
+
+    /** Like the constructor, with a limit for dialling and handshakes even in calls without one. */
+    public static RemoteServer connectingWithin(
+            Duration time, String authority, String name, Route route, @Nullable SocketTls tls) {
+        Connector connector = new Connector(route, () -> tls, name, null);
+        return new RemoteServer(authority, (call, _) -> connector.openWithin(time, call, tls));
     }
 
     /** The server of a URL, which is reached through a tunnel of a proxy. */
@@ -126,8 +160,19 @@ public final class RemoteServer implements AutoCloseable {
      * @throws IOException in the words of Go's client
      */
     public RemoteResponse send(RemoteRequest request, Duration time) throws IOException {
+        return send(request, time, _ -> {});
+    }
+
+    /**
+     * Sends a request on behalf of a client that may go away.
+     *
+     * @param onGone is given an action that breaks off the call, unless it has switched protocols
+     */
+    public RemoteResponse send(RemoteRequest request, Duration time, Consumer<Runnable> onGone)
+            throws IOException {
         HeaderRules.checkRequest(request.method(), authority, request.target(), request.headers());
         TimeLimit limit = new TimeLimit(time);
+        onGone.accept(limit::cancel);
         boolean answered = false;
         try {
             RemoteResponse answer = send(request, limit);

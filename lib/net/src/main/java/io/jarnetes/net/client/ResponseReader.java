@@ -8,12 +8,15 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Reads responses of HTTP/1.1 from a connection (RFC 9112). */
 final class ResponseReader {
 
     /** The limit of a status line with all headers. */
     private static final int MAX_HEAD_BYTES = 1 << 20;
+
+    private static final Pattern CHUNK_SIZE = Pattern.compile("0*\\p{XDigit}{1,15}");
 
     private final InputStream in;
     private int headBytes;
@@ -158,7 +161,7 @@ final class ResponseReader {
             if (framing == Framing.CHUNKS && left == 0) {
                 headBytes = 0;
                 String size = line().split(";", 2)[0].strip();
-                if (!size.matches("0*\\p{XDigit}{1,15}")) {
+                if (!CHUNK_SIZE.matcher(size).matches()) {
                     throw new IOException("invalid byte in chunk length");
                 }
                 left = Long.parseLong(size, 16);

@@ -16,6 +16,8 @@ final class TimeLimit implements AutoCloseable {
     private final @Nullable Thread watcher;
 
     private volatile @Nullable Closeable socket;
+    private volatile boolean cancelled;
+    private boolean cancellable = true;
 
     /** Starts the clock; zero means no limit. */
     TimeLimit(Duration time) {
@@ -57,8 +59,20 @@ final class TimeLimit implements AutoCloseable {
         }
     }
 
+    /** Ends the time now; may be called from any thread. */
+    synchronized void cancel() {
+        if (cancellable) {
+            cancelled = true;
+            cut(socket);
+        }
+    }
+
+    synchronized void ignoreCancel() {
+        cancellable = false;
+    }
+
     boolean over() {
-        return watcher != null && endNanos - System.nanoTime() <= 0;
+        return cancelled || (watcher != null && endNanos - System.nanoTime() <= 0);
     }
 
     /** The time left; {@code otherwise} if there is no limit. */
@@ -68,6 +82,8 @@ final class TimeLimit implements AutoCloseable {
 
     @Override
     public void close() {
+        // The connection may serve another call now.
+        ignoreCancel();
         if (watcher != null) {
             watcher.interrupt();
         }

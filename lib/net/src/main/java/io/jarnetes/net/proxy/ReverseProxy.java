@@ -1,5 +1,7 @@
 package io.jarnetes.net.proxy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.jarnetes.net.HeaderRules;
 import io.jarnetes.net.client.RemoteRequest;
 import io.jarnetes.net.client.RemoteResponse;
@@ -7,6 +9,7 @@ import io.jarnetes.net.client.RemoteServer;
 import io.jarnetes.net.server.ResponseClosedException;
 import io.jarnetes.net.server.ResponseWriter;
 import io.jarnetes.net.server.WebRequest;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -51,11 +54,57 @@ public final class ReverseProxy {
                     "access-control-allow-methods",
                     "access-control-allow-origin");
 
+    /** The other server's response, on its way to the client. */
+    public record Reply(int status, List<Map.Entry<String, String>> headers, InputStream body) {
+
+        /** The first header with this name; empty if there is none. */
+        public String header(String name) {
+            return HeaderRules.first(headers, name);
+        }
+
+        /** Replaces a header; an empty value removes it. */
+        public Reply with(String name, String value) {
+            List<Map.Entry<String, String>> changed = new ArrayList<>(headers);
+            changed.removeIf(each -> each.getKey().equalsIgnoreCase(name));
+            if (!value.isEmpty()) {
+                changed.add(Map.entry(name, value));
+            }
+            return new Reply(status, changed, body);
+        }
+
+        /** Replaces the body by one of unknown length. */
+        public Reply withBody(InputStream other) {
+            return new Reply(status, headers, other).with("Content-Length", "");
+        }
+    }
+
+    /** Changes a response before anything is sent to the client. */
+    @FunctionalInterface
+    public interface ReplyFilter {
+        Reply apply(Reply reply) throws IOException;
+    }
+
     /** What becomes of the other server's redirects. */
-    public enum Redirects {
+    public enum Redirects implements ReplyFilter {
         FORWARD,
         /** The client gets 502, because it might follow one with its credentials. */
-        REJECT
+        REJECT;
+
+        @Override
+        public Reply apply(Reply reply) {
+            if (this == FORWARD
+                    || reply.status() / 100 != 3
+                    || reply.header("Location").isEmpty()) {
+                return reply;
+            }
+            byte[] text =
+                    "the backend attempted to redirect this request, which is not permitted"
+                            .getBytes(UTF_8);
+            return new Reply(
+                    502,
+                    ResponseWriter.textHeaders(ResponseWriter.PLAIN_TEXT, text.length),
+                    new ByteArrayInputStream(text));
+        }
     }
 
     private ReverseProxy() {}
@@ -74,11 +123,11 @@ public final class ReverseProxy {
             WebRequest request,
             List<Map.Entry<String, String>> added,
             Duration time,
-            Redirects redirects,
+            ReplyFilter filter,
             ResponseWriter client)
             throws IOException {
         List<Map.Entry<String, String>> headers = endToEnd(request.headers());
-        String upgrade = upgrade(request);
+        String upgrade = upgrade(request.headers());
         if (!upgrade.isEmpty()) {
             headers.add(Map.entry("Connection", "Upgrade"));
             headers.add(Map.entry("Upgrade", upgrade));
@@ -88,29 +137,20 @@ public final class ReverseProxy {
         RemoteRequest sent =
                 new RemoteRequest(
                         request.method(), request.target(), headers, request.body(), harmless);
-        try (RemoteResponse response = server.send(sent, time)) {
+        // A call ends with its client, even while the other server sends nothing.
+        try (RemoteResponse response = server.send(sent, time, client::onClose)) {
             checkUpgrade(!upgrade.isEmpty(), response.status());
-            if (redirects == Redirects.REJECT
-                    && response.status() / 100 == 3
-                    && !response.header("Location").isEmpty()) {
-                client.sendText(
-                        502,
-                        ResponseWriter.PLAIN_TEXT,
-                        "the backend attempted to redirect this request, which is not permitted");
-                return;
-            }
-            // A watch ends with its client, even while the other server sends nothing.
-            client.onClose(response::close);
-            pass(response, client);
+            Reply reply = new Reply(response.status(), response.headers(), response.body());
+            pass(filter.apply(reply), response, client);
         }
     }
 
     /**
      * The protocol that the client asks for; empty for none. Only the proxy itself could take h2c.
      */
-    private static String upgrade(WebRequest request) {
-        String protocol = request.header("Upgrade");
-        String connection = String.join(",", HeaderRules.all(request.headers(), "Connection"));
+    public static String upgrade(List<Map.Entry<String, String>> headers) {
+        String protocol = HeaderRules.first(headers, "Upgrade");
+        String connection = String.join(",", HeaderRules.all(headers, "Connection"));
         boolean asked = connection.toLowerCase(Locale.ROOT).contains("upgrade");
         return asked && !protocol.toLowerCase(Locale.ROOT).contains("h2c") ? protocol : "";
     }
@@ -124,12 +164,12 @@ public final class ReverseProxy {
         }
     }
 
-    private static void pass(RemoteResponse response, ResponseWriter client) {
-        try {
-            if (response.status() == SWITCHED) {
-                client.tunnel(response.headers(), response.in(), response.out());
+    private static void pass(Reply reply, RemoteResponse response, ResponseWriter client) {
+        try (InputStream _ = reply.body()) {
+            if (reply.status() == SWITCHED) {
+                client.tunnel(reply.headers(), response.in(), response.out());
             } else {
-                stream(response, client);
+                stream(reply, client);
             }
         } catch (IOException e) {
             // The client must not take a partial response for a complete one.
@@ -138,7 +178,7 @@ public final class ReverseProxy {
         }
     }
 
-    private static void stream(RemoteResponse response, ResponseWriter client) throws IOException {
+    private static void stream(Reply response, ResponseWriter client) throws IOException {
         List<Map.Entry<String, String>> headers = endToEnd(response.headers());
         headers.removeIf(each -> CORS.contains(each.getKey().toLowerCase(Locale.ROOT)));
         String length = response.header("Content-Length");

@@ -14,9 +14,12 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.ssl.SslHandler;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.security.cert.X509Certificate;
 import java.util.concurrent.Executor;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the requests of one connection and gives them to the handler, one after the other. */
@@ -128,13 +131,25 @@ final class RequestReceiver extends SimpleChannelInboundHandler<HttpObject> {
                         message.method().name(),
                         message.uri(),
                         message.headers().entries(),
-                        body.toByteArray());
+                        body.toByteArray(),
+                        certificate(channel));
         head = null;
         body = new ByteArrayOutputStream(0);
         ChannelResponse response = new ChannelResponse(channel, message, onSent);
         connection.handlerStarted();
         // If the executor refuses, the exception closes the connection.
         executor.execute(() -> serve(chosen, request, response));
+    }
+
+    private static @Nullable X509Certificate certificate(Channel channel) {
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        try {
+            return tls == null
+                    ? null
+                    : (X509Certificate) tls.engine().getSession().getPeerCertificates()[0];
+        } catch (SSLPeerUnverifiedException _) {
+            return null;
+        }
     }
 
     private void serve(WebServer.Handler chosen, WebRequest request, ChannelResponse response) {

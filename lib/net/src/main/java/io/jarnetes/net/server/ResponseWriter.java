@@ -17,14 +17,17 @@ public interface ResponseWriter {
     /** Replaces all other calls: sends a whole response. */
     default void sendText(int status, String contentType, String text) {
         byte[] body = text.getBytes(StandardCharsets.UTF_8);
-        start(
-                status,
-                List.of(
-                        Map.entry("Content-Type", contentType),
-                        Map.entry("X-Content-Type-Options", "nosniff"),
-                        Map.entry("Content-Length", String.valueOf(body.length))));
+        start(status, textHeaders(contentType, body.length));
         write(body);
         end();
+    }
+
+    /** The headers of a text whose type browsers must not guess. */
+    static List<Map.Entry<String, String>> textHeaders(String contentType, int lengthBytes) {
+        return List.of(
+                Map.entry("Content-Type", contentType),
+                Map.entry("X-Content-Type-Options", "nosniff"),
+                Map.entry("Content-Length", String.valueOf(lengthBytes)));
     }
 
     /**
@@ -46,6 +49,7 @@ public interface ResponseWriter {
      * Replaces all other calls: sends 101 Switching Protocols, then forwards bytes between the
      * client and another server until one of them closes.
      *
+     * @param out is closed when the client has left; that must end {@code in}, and not block
      * @throws IOException when the connection to the other server breaks
      * @throws UnsupportedOperationException over HTTP/2, which can't switch protocols
      */

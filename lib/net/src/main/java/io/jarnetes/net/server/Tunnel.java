@@ -1,8 +1,11 @@
 package io.jarnetes.net.server;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
@@ -13,33 +16,50 @@ import io.netty.handler.codec.http.HttpVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Forwards bytes between a client and another server after a switch of protocols. While the other
- * server is slow, nothing is read from the client.
+ * Forwards bytes between a client and another server after a switch of protocols. While one side is
+ * slow, nothing is read from the other.
  */
 public final class Tunnel extends ChannelInboundHandlerAdapter {
 
-    private static final int BUFFER_BYTES = 16 * 1024;
-    private static final int MAX_WAITING = 32;
+    private static final int BUFFER_BYTES = 32 * 1024;
+    private static final int MAX_WAITING_BYTES = 128 * 1024;
+
+    /** What a waiting piece costs beside its bytes. */
+    private static final int PIECE_BYTES = 64;
+
+    /** How long the other server has to take the last bytes of a client that has left. */
+    private static final int DRAIN_SECONDS = 5;
+
     private static final byte[] END = new byte[0];
 
     private final Channel channel;
+    private final OutputStream out;
     private final BlockingQueue<byte[]> waiting = new LinkedBlockingQueue<>();
+    private final AtomicInteger waitingBytes = new AtomicInteger();
+    private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
 
-    private Tunnel(Channel channel) {
+    private Tunnel(Channel channel, OutputStream out) {
         this.channel = channel;
+        this.out = out;
     }
 
     /**
      * Sends 101 and forwards bytes until one side closes.
      *
      * @param channel has a {@link RequestDecoder} and Netty's encoder, which are removed
+     * @param out as for {@link ResponseWriter#tunnel}
      */
     public static void run(
             Channel channel,
@@ -47,48 +67,78 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
             InputStream in,
             OutputStream out)
             throws IOException {
-        Tunnel tunnel = new Tunnel(channel);
+        Tunnel tunnel = new Tunnel(channel, out);
         DefaultFullHttpResponse response =
                 new DefaultFullHttpResponse(
                         HttpVersion.HTTP_1_1, HttpResponseStatus.SWITCHING_PROTOCOLS);
         headers.forEach(each -> response.headers().add(each.getKey(), each.getValue()));
-        channel.eventLoop()
-                .execute(() -> {
-                    ChannelPipeline pipeline = channel.pipeline();
-                    channel.writeAndFlush(response);
-                    pipeline.addAfter(
-                            pipeline.context(RequestDecoder.class).name(), "tunnel", tunnel);
-                    pipeline.remove(HttpResponseEncoder.class);
-                    pipeline.remove(RequestDecoder.class);
-                });
-        Thread up = Thread.ofVirtual().name("tunnel").start(() -> tunnel.copy(out));
-        byte[] buffer = new byte[BUFFER_BYTES];
+        channel.eventLoop().execute(() -> tunnel.takeOver(response));
+        tunnel.ended.thenRun(tunnel::closeServer);
+        Thread up = Thread.ofVirtual().name("tunnel").start(tunnel::copyToServer);
         try {
-            for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                // Waiting slows the other server down to the client's pace, and lets the last bytes
-                // leave before the connection is closed.
-                ByteBuf bytes = Unpooled.copiedBuffer(buffer, 0, read);
-                ResponseClosedException.unlessSent(channel.writeAndFlush(bytes));
-            }
+            tunnel.copyToClient(in);
         } finally {
+            tunnel.ended.complete(null);
             up.interrupt();
-            channel.close();
+            // The last bytes must leave before the connection is closed.
+            channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
         }
     }
 
-    private void copy(OutputStream out) {
+    private void takeOver(DefaultFullHttpResponse response) {
+        if (!channel.isActive()) {
+            waiting.add(END);
+            return;
+        }
+        ChannelPipeline pipeline = channel.pipeline();
+        pipeline.addAfter(pipeline.context(RequestDecoder.class).name(), "tunnel", this);
+        channel.writeAndFlush(response);
+        pipeline.remove(HttpResponseEncoder.class);
+        pipeline.remove(RequestDecoder.class);
+    }
+
+    private void copyToClient(InputStream in) throws IOException {
+        byte[] buffer = new byte[BUFFER_BYTES];
+        for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+            ChannelFuture sent =
+                    channel.writeAndFlush(Unpooled.wrappedBuffer(Arrays.copyOf(buffer, read)));
+            if (!channel.isWritable()) {
+                ResponseClosedException.unlessSent(sent);
+            }
+        }
+    }
+
+    private void copyToServer() {
         try {
             for (byte[] next = waiting.take(); next != END; next = waiting.take()) {
                 out.write(next);
-                out.flush();
-                if (waiting.isEmpty()) {
+                if (waitingBytes.addAndGet(-next.length - PIECE_BYTES) == 0) {
+                    out.flush();
                     // On the loop, so that it can't overtake the decision to stop reading.
-                    channel.eventLoop().execute(() -> channel.config().setAutoRead(true));
+                    channel.eventLoop().execute(this::regulate);
                 }
             }
+            ended.complete(null);
         } catch (IOException | InterruptedException | RejectedExecutionException e) {
-            // The other server is gone. Closing the connection tells the client.
-            channel.close();
+            // The other server is gone, but its last bytes may still be unread, such as an exit
+            // code.
+            endSoon();
+        }
+    }
+
+    private void regulate() {
+        channel.config().setAutoRead(waitingBytes.get() < MAX_WAITING_BYTES);
+    }
+
+    private void endSoon() {
+        ended.completeOnTimeout(null, DRAIN_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private void closeServer() {
+        try {
+            out.close();
+        } catch (IOException _) {
+            // The connection was broken already.
         }
     }
 
@@ -98,18 +148,17 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
             context.fireChannelRead(message);
             return;
         }
-        byte[] copy = new byte[bytes.readableBytes()];
-        bytes.readBytes(copy);
+        byte[] copy = ByteBufUtil.getBytes(bytes);
         bytes.release();
+        waitingBytes.addAndGet(copy.length + PIECE_BYTES);
         waiting.add(copy);
-        if (waiting.size() > MAX_WAITING) {
-            channel.config().setAutoRead(false);
-        }
+        regulate();
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         waiting.add(END);
+        endSoon();
         context.fireChannelInactive();
     }
 }

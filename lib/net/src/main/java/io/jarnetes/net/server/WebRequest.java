@@ -2,17 +2,30 @@ package io.jarnetes.net.server;
 
 import io.jarnetes.net.HeaderRules;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request that a server has received, with its whole body.
  *
  * @param target path and query, as they were sent
  * @param headers in the order in which they came, with a char for each byte
+ * @param certificate the client's, as the server's TLS has accepted it; null for none
  */
 public record WebRequest(
-        String method, String target, List<Map.Entry<String, String>> headers, byte[] body) {
+        String method,
+        String target,
+        List<Map.Entry<String, String>> headers,
+        byte[] body,
+        @Nullable X509Certificate certificate) {
+
+    public WebRequest(
+            String method, String target, List<Map.Entry<String, String>> headers, byte[] body) {
+        this(method, target, headers, body, null);
+    }
+
     /** Decoded, without the query. It may contain {@code ..}. */
     public String path() {
         return new QueryStringDecoder(target).path();

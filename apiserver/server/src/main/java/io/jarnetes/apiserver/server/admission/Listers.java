@@ -41,6 +41,16 @@ public interface Listers {
     }
 
     /**
+     * An object of the core group, as etcd has it now.
+     *
+     * @throws ApiException NotFound
+     */
+    default ObjectNode existing(String resource, String namespace, String name) {
+        return live("", resource, namespace, name)
+                .orElseThrow(() -> ApiException.notFound(new GroupResource("", resource), name));
+    }
+
+    /**
      * @throws ApiException NotFound if the namespace doesn't exist
      */
     default ObjectNode namespace(String name) {

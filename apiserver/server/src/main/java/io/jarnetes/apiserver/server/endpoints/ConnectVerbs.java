@@ -8,8 +8,8 @@ import io.jarnetes.apiserver.server.admission.AdmissionChain;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
 import io.jarnetes.apiserver.server.authorization.Decision;
-import io.jarnetes.apiserver.server.endpoints.connect.ConnectChecks;
 import io.jarnetes.apiserver.server.endpoints.connect.ConnectOptions;
+import io.jarnetes.apiserver.server.endpoints.connect.Connections;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.endpoints.request.Query;
@@ -19,12 +19,12 @@ import io.jarnetes.apiserver.server.errors.ApiException;
 /** log, exec, attach, portforward and proxy. */
 final class ConnectVerbs {
 
-    private final ConnectChecks checks;
+    private final Connections connections;
     private final AdmissionChain admission;
     private final Authorizer authorizer;
 
-    ConnectVerbs(ConnectChecks checks, AdmissionChain admission, Authorizer authorizer) {
-        this.checks = checks;
+    ConnectVerbs(Connections connections, AdmissionChain admission, Authorizer authorizer) {
+        this.connections = connections;
         this.admission = admission;
         this.authorizer = authorizer;
     }
@@ -34,8 +34,7 @@ final class ConnectVerbs {
             ResourceDefinition definition,
             ApiRequest request,
             ApiResponse response,
-            Warnings warnings)
-            throws InterruptedException {
+            Warnings warnings) {
         RequestInfo info = request.info();
         if (route != Route.LOG) {
             if (new Query(request.query()).dryRun()) {
@@ -47,12 +46,14 @@ final class ConnectVerbs {
                     response,
                     warnings);
         }
-        if (route == Route.STREAM && !info.verb().equals("create")) {
+        // The proxy of a node leads to its kubelet's /exec too.
+        boolean runsCommands =
+                route == Route.STREAM
+                        || (info.resource().equals("nodes") && connections.isUpgrade(request));
+        if (runsCommands && !info.verb().equals("create")) {
             requireCreate(request);
         }
-        if (!checks.answered(request, response)) {
-            throw ConnectChecks.needsRealNode(info);
-        }
+        connections.serve(request, response);
     }
 
     /** A WebSocket begins with GET, but the right to read must not be enough to run commands. */

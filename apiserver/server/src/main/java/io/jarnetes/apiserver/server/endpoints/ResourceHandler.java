@@ -9,7 +9,7 @@ import io.jarnetes.apiserver.schema.Subresource;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.admission.AdmissionChain;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
-import io.jarnetes.apiserver.server.endpoints.connect.ConnectChecks;
+import io.jarnetes.apiserver.server.endpoints.connect.Connections;
 import io.jarnetes.apiserver.server.endpoints.encoding.Accepted;
 import io.jarnetes.apiserver.server.endpoints.encoding.Encoder;
 import io.jarnetes.apiserver.server.endpoints.encoding.TablePrinter;
@@ -69,10 +69,11 @@ public final class ResourceHandler implements ApiHandler {
             AdmissionChain admission,
             Authorizer authorizer,
             WatchHandler watches,
+            Connections connections,
             InstantSource clock) {
         this.table = table;
         this.registry = registry;
-        this.connects = new ConnectVerbs(new ConnectChecks(registry, clock), admission, authorizer);
+        this.connects = new ConnectVerbs(connections, admission, authorizer);
         this.codec = codec;
         this.converter = converter;
         this.tables = tables;

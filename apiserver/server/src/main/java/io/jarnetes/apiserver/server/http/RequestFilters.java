@@ -407,6 +407,7 @@ public final class RequestFilters implements Application {
                         exchange.method(),
                         info.path(),
                         query,
+                        RequestTarget.rawQuery(exchange.uri()),
                         ClientAddresses.withOrigin(exchange),
                         body(exchange),
                         user,

@@ -50,6 +50,11 @@ record RequestTarget(String path, Map<String, List<String>> query) {
         return separators * 128;
     }
 
+    /** The query with its question mark; empty for none. */
+    static String rawQuery(String target) {
+        return target.substring(beforeQuery(target).length());
+    }
+
     private static String beforeQuery(String target) {
         int mark = target.indexOf('?');
         return mark < 0 ? target : target.substring(0, mark);

@@ -218,7 +218,7 @@ final class ServerExchange implements ApiResponse, Holder {
             trail.started();
         }
         if (code == 200 && longRunning && WebSockets.isUpgrade(head)) {
-            writer = WebSockets.accept(this, outbox, contentType);
+            writer = WebSockets.accept(this, outbox, contentType, headers);
             return;
         }
         answer.begin(code, Stream.concat(added.stream(), headers.stream()), presets);
@@ -235,6 +235,10 @@ final class ServerExchange implements ApiResponse, Holder {
         }
         status = HttpResponseStatus.SWITCHING_PROTOCOLS.code();
         ended = true;
+        if (trail != null && longRunning) {
+            trail.started();
+        }
+        onClose(channel::close);
         Tunnel.run(channel, headers, in, out);
     }
 

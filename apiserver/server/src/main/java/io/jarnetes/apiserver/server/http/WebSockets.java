@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.http;
 
 import io.jarnetes.apiserver.server.authentication.WebSocketTokens;
 import io.jarnetes.apiserver.server.http.memory.Outbox;
+import io.jarnetes.net.HeaderRules;
 import io.jarnetes.net.server.ResponseClosedException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -23,11 +24,12 @@ import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshakerFactory;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches over WebSocket (RFC 6455), as upstream serves them: every event is one message, text for
- * JSON and binary for protobuf.
+ * Watches and logs over WebSocket (RFC 6455), as upstream serves them: every write is one message,
+ * text for JSON and Base64, and otherwise binary.
  */
 final class WebSockets {
 
@@ -44,10 +46,14 @@ final class WebSockets {
     /**
      * Switches the connection to WebSocket, and returns the writer of its messages.
      *
+     * @param headers of the response; unless they choose a subprotocol, the first offered is taken
      * @throws ResponseClosedException if the handshake was refused
      */
     static ServerExchange.AnswerWriter accept(
-            ServerExchange exchange, Outbox outbox, String contentType) {
+            ServerExchange exchange,
+            Outbox outbox,
+            String contentType,
+            List<Map.Entry<String, String>> headers) {
         Channel channel = exchange.channel();
         HttpRequest head = exchange.head();
         String problem = problem(head);
@@ -56,7 +62,9 @@ final class WebSockets {
                     new Malformed(HttpResponseStatus.BAD_REQUEST, problem).response());
             throw new ResponseClosedException(problem);
         }
-        List<String> offered = head.headers().getAll(WebSocketTokens.HEADER);
+        String chosen = HeaderRules.first(headers, WebSocketTokens.HEADER);
+        List<String> offered =
+                !chosen.isEmpty() ? List.of(chosen) : head.headers().getAll(WebSocketTokens.HEADER);
         head.headers().set(WebSocketTokens.HEADER, WebSocketTokens.protocols(offered));
         WebSocketServerHandshaker handshaker =
                 new WebSocketServerHandshakerFactory(head.uri(), "*", true, MAX_FRAME_BYTES)
@@ -77,7 +85,10 @@ final class WebSockets {
                     handshaker.handshake(channel, whole, null, switched);
                 });
         ResponseClosedException.unlessSent(switched);
-        return new Messages(channel, outbox, contentType.startsWith("application/json"));
+        return new Messages(
+                channel,
+                outbox,
+                contentType.startsWith("application/json") || chosen.startsWith("base64."));
     }
 
     /** In the words of Go's x/net/websocket. */

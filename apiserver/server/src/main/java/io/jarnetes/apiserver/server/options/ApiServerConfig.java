@@ -5,6 +5,7 @@ import io.jarnetes.apiserver.server.authentication.FrontProxyAuthenticator;
 import io.jarnetes.apiserver.server.authentication.jwt.JwtSettings;
 import io.jarnetes.apiserver.server.authorization.modes.AuthorizerFile;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
+import io.jarnetes.apiserver.server.nodes.KubeletConfig;
 import io.jarnetes.apiserver.server.regexp.GoRegexp;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.net.proxy.ReverseProxy;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param runtimeConfig {@code --runtime-config}: {@code group/version=true}, {@code api/all=true}
  * @param requests limits and time-outs
  * @param audit which requests are recorded
+ * @param kubelets how nodes are called
  * @param components where the other programs are, for {@code kubectl get componentstatuses}
  */
 public record ApiServerConfig(
@@ -42,6 +44,7 @@ public record ApiServerConfig(
         Map<String, String> runtimeConfig,
         Requests requests,
         Audit audit,
+        KubeletConfig kubelets,
         ComponentPorts components) {
 
     public ApiServerConfig {
@@ -61,6 +64,7 @@ public record ApiServerConfig(
                 runtimeConfig,
                 requests,
                 audit,
+                kubelets,
                 others);
     }
 
@@ -200,15 +204,13 @@ public record ApiServerConfig(
      * Plugins by upstream's names, and the seconds of the two tolerations that pods get.
      *
      * @param configuration of the plugins, null for none
-     * @param simulatedNodes the nodes whose pods run no server, so that their webhooks are skipped
      */
     public record Admission(
             List<String> enabled,
             List<String> disabled,
             @Nullable Path configuration,
             long notReadySeconds,
-            long unreachableSeconds,
-            List<String> simulatedNodes) {}
+            long unreachableSeconds) {}
 
     /**
      * @param serviceRanges CIDRs of cluster IPs, at most one for each family

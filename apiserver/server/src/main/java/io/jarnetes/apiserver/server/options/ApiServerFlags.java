@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /** {@code kube-apiserver}'s flags, and the configuration that they make. */
 public final class ApiServerFlags {
 
-    private static final int LAST_PORT = 65_535;
+    static final int LAST_PORT = 65_535;
     private static final List<String> RECONCILERS = List.of("master-count", "lease", "none");
 
     private final Flags flags = new Flags(FlagSyntax.RELAXED_PFLAG);
@@ -48,7 +48,6 @@ public final class ApiServerFlags {
     private final Flag<List<String>> onlyPlugins = list("admission-control");
     private final Flag<List<String>> enablePlugins = list("enable-admission-plugins");
     private final Flag<List<String>> disablePlugins = list("disable-admission-plugins");
-    private final Flag<List<String>> simulatedNodes = list("simulated-nodes");
     private final Flag<String> pluginConfiguration =
             flags.string("admission-control-config-file", "", "");
     private final Flag<Integer> notReady =
@@ -67,6 +66,7 @@ public final class ApiServerFlags {
 
     private final RequestFlags requests = new RequestFlags(flags);
     private final AuditFlags audit = new AuditFlags(flags);
+    private final KubeletFlags kubelets = new KubeletFlags(flags);
     private final TlsFlags tls = new TlsFlags(flags);
     private final Flag<Boolean> noHttp2 = flags.bool("disable-http2-serving", false, "");
     private final Flag<Integer> maxStreams =
@@ -196,8 +196,7 @@ public final class ApiServerFlags {
                                 : disablePlugins.get(),
                         Flag.path(pluginConfiguration),
                         notReady.get(),
-                        unreachable.get(),
-                        simulatedNodes.get()),
+                        unreachable.get()),
                 new ApiServerConfig.Network(
                         noServiceRange()
                                 ? List.of("10.0.0.0/24")
@@ -210,6 +209,7 @@ public final class ApiServerFlags {
                 runtimeConfig.get(),
                 requests.config(),
                 audit.config(),
+                kubelets.config(),
                 ComponentPorts.USUAL);
     }
 
@@ -250,6 +250,7 @@ public final class ApiServerFlags {
         requests.check(errors);
         audit.check(errors);
         tls.check(errors);
+        kubelets.check(errors);
         FeatureGates.check(featureGates.get(), errors);
         if (maxStreams.get() < 0) {
             errors.add("--http2-max-streams-per-connection can not be negative value");

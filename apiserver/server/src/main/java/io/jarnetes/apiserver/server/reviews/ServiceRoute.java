@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.reviews;
 
 import io.jarnetes.apiserver.server.admission.Listers;
+import io.jarnetes.apiserver.server.nodes.NodeRoutes;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.client.RemoteServer;
 import io.jarnetes.text.GoQuote;
@@ -9,7 +10,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.random.RandomGenerator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,25 +23,28 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record ServiceRoute(
         Listers listers,
-        Set<String> simulatedNodes,
+        NodeRoutes nodes,
         String namespace,
         String name,
         int port,
         RandomGenerator random)
         implements RemoteServer.Route {
 
-    private static final String SIMULATED = "simulated://";
-
     private record Endpoint(String address, int port, String node) {}
 
     @Override
     public List<InetSocketAddress> find() throws IOException {
+        return way().addresses();
+    }
+
+    @Override
+    public RemoteServer.Way way() throws IOException {
         ObjectNode service =
                 listers.get("", "services", namespace, name)
                         .orElseThrow(() ->
                                 new IOException("service " + GoQuote.of(name) + " not found"));
         if (Trees.text(service, "spec", "type").equals("ExternalName")) {
-            return RemoteServer.to(Trees.text(service, "spec", "externalName"), port).find();
+            return RemoteServer.to(Trees.text(service, "spec", "externalName"), port).way();
         }
         String portName = portName(service);
         List<Endpoint> ready = new ArrayList<>();
@@ -53,15 +56,16 @@ record ServiceRoute(
         }
         List<Endpoint> real = callable(ready);
         Endpoint chosen = real.get(random.nextInt(real.size()));
-        return List.of(new InetSocketAddress(InetAddress.ofLiteral(chosen.address), chosen.port));
+        return nodes.toPod(
+                chosen.node,
+                new InetSocketAddress(InetAddress.ofLiteral(chosen.address), chosen.port));
     }
 
     private List<Endpoint> callable(List<Endpoint> ready) throws IOException {
         if (ready.isEmpty()) {
             throw new IOException("no endpoints available for service " + GoQuote.of(name));
         }
-        List<Endpoint> real =
-                ready.stream().filter(each -> !simulatedNodes.contains(each.node)).toList();
+        List<Endpoint> real = ready.stream().filter(each -> !nodes.isSimulated(each.node)).toList();
         if (real.isEmpty()) {
             throw new SimulatedServerException(
                     "the pods of service " + GoQuote.of(name) + " are simulated and run no server");
@@ -71,11 +75,15 @@ record ServiceRoute(
             throw new IOException(
                     "no endpoints available for service "
                             + GoQuote.of(name)
-                            + ": node "
-                            + GoQuote.of(real.getFirst().node)
-                            + " says that it is simulated, but --simulated-nodes doesn't name it");
+                            + ": "
+                            + NodeRoutes.disowned(real.getFirst().node));
         }
         return callable;
+    }
+
+    private boolean madeUp(Endpoint endpoint) {
+        return NodeRoutes.disowns(
+                listers.get("", "nodes", "", endpoint.node).orElse(null), endpoint.address);
     }
 
     private String portName(ObjectNode service) throws IOException {
@@ -105,16 +113,5 @@ record ServiceRoute(
                 }
             }
         }
-    }
-
-    /**
-     * Simulated nodes make up private addresses, which may be somebody else's. A node's own word is
-     * enough not to dial those, but not to skip a webhook: the call fails as any other.
-     */
-    private boolean madeUp(Endpoint endpoint) {
-        ObjectNode node = listers.get("", "nodes", "", endpoint.node).orElse(null);
-        return Trees.text(node, "status", "nodeInfo", "containerRuntimeVersion")
-                        .startsWith(SIMULATED)
-                && InetAddress.ofLiteral(endpoint.address).isSiteLocalAddress();
     }
 }

@@ -9,6 +9,25 @@ public final class ServerErrors {
 
     private ServerErrors() {}
 
+    /** The reason of the {@code Status} that client-go makes of it. */
+    public static String reason(int code) {
+        return switch (code) {
+            case 400 -> "BadRequest";
+            case 401 -> "Unauthorized";
+            case 403 -> "Forbidden";
+            case 404 -> "NotFound";
+            case 405 -> "MethodNotAllowed";
+            case 406 -> "NotAcceptable";
+            case 409 -> "Conflict";
+            case 415 -> "UnsupportedMediaType";
+            case 422 -> "Invalid";
+            case 429 -> "TooManyRequests";
+            case 503 -> "ServiceUnavailable";
+            case 504 -> "Timeout";
+            default -> code >= SERVER_ERROR ? "InternalError" : "";
+        };
+    }
+
     public static String text(int code, String body) {
         return switch (code) {
             case 400 -> "the server rejected our request for an unknown reason";

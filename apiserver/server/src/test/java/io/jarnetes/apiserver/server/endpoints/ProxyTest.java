@@ -30,7 +30,19 @@ class ProxyTest {
                             + name
                             + "\"},\"spec\":{\"ports\":[{\"port\":80}]}}");
         }
-        endpoints("full", "{\"ip\":\"10.1.0.1\",\"targetRef\":{\"kind\":\"Pod\",\"name\":\"p\"}}");
+        api.call(
+                "POST",
+                CORE + "pods",
+                "{\"metadata\":{\"name\":\"q\"},\"spec\":{\"nodeName\":\"node-0\",\"containers\":[{\"name\":\"c\",\"image\":\"i\"}]}}");
+        api.call(
+                "PATCH",
+                CORE + "pods/q/status",
+                "{\"status\":{\"podIP\":\"10.1.0.1\",\"podIPs\":[{\"ip\":\"10.1.0.1\"}]}}",
+                "Content-Type",
+                "application/merge-patch+json");
+        endpoints(
+                "full",
+                "{\"ip\":\"10.1.0.1\",\"targetRef\":{\"kind\":\"Pod\",\"namespace\":\"default\",\"name\":\"q\"}}");
         endpoints("manual", "{\"ip\":\"10.1.0.2\"}");
         api.call("POST", CORE + "endpoints", "{\"metadata\":{\"name\":\"empty\"}}");
     }
@@ -74,8 +86,9 @@ class ProxyTest {
 
     @Test
     void simulatedPodsAnswerNoProxyRequests() {
+        // Without the last slash nothing is dialled, even if the check fails: that gives 301.
         for (String name : new String[] {"full", "full:80", "http:full:80"}) {
-            assertThat(get("services/" + name + "/proxy/")).startsWith("501 simulated nodes");
+            assertThat(get("services/" + name + "/proxy")).startsWith("501 simulated nodes");
         }
     }
 }

@@ -7,13 +7,17 @@ import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.schema.defaults.Defaults;
 import io.jarnetes.apiserver.server.admission.AdmissionChain;
+import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.authorization.AlwaysAllow;
+import io.jarnetes.apiserver.server.endpoints.connect.Connections;
 import io.jarnetes.apiserver.server.endpoints.encoding.PrinterTables;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.Headers;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfoResolver;
 import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.listers.RegistryListers;
+import io.jarnetes.apiserver.server.nodes.TestNodes;
 import io.jarnetes.apiserver.server.printers.Tables;
 import io.jarnetes.apiserver.server.registry.Environment;
 import io.jarnetes.apiserver.server.registry.Registry;
@@ -104,7 +108,14 @@ final class TestApi implements AutoCloseable {
                         admission,
                         new AlwaysAllow(),
                         new WatchHandler(new Random(42), WatchHandler.MIN_TIMEOUT, Log.none()),
+                        connections(registry),
                         clock);
+    }
+
+    private static Connections connections(Registry registry) {
+        Listers listers = new RegistryListers(registry);
+        return new Connections(
+                listers, TestNodes.routes(listers, "node-0"), TestNodes.FORWARDING, new Random(42));
     }
 
     Registry registry() {
@@ -173,6 +184,7 @@ final class TestApi implements AutoCloseable {
                 method,
                 path,
                 query,
+                pathAndQuery.substring(path.length()),
                 new Headers(given),
                 body.getBytes(UTF_8),
                 USER,

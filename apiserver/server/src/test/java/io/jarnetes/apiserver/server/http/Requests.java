@@ -5,6 +5,7 @@ import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.endpoints.request.Headers;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfoResolver;
+import io.jarnetes.net.HeaderRules;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,7 @@ public final class Requests {
                 "GET",
                 decoder.path(),
                 decoder.parameters(),
+                uri.substring(decoder.rawPath().length()),
                 new Headers(Map.of()),
                 new byte[0],
                 UserInfo.anonymous(),
@@ -35,6 +37,11 @@ public final class Requests {
 
         private final ByteArrayOutputStream body = new ByteArrayOutputStream();
         private int status;
+        private List<Map.Entry<String, String>> headers = List.of();
+
+        public String header(String name) {
+            return HeaderRules.first(headers, name);
+        }
 
         public int status() {
             return status;
@@ -49,6 +56,7 @@ public final class Requests {
 
         @Override
         public void start(int code, List<Map.Entry<String, String>> headers) {
+            this.headers = headers;
             status = code;
         }
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.apiserver.server.admission.FakeListers;
+import io.jarnetes.apiserver.server.nodes.TestNodes;
 import java.io.IOException;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +23,8 @@ class ServiceRouteTest {
     }
 
     private ServiceRoute route(String name, int port) {
-        return new ServiceRoute(listers, Set.of("node-0"), "ns", name, port, new Random(1));
+        return new ServiceRoute(
+                listers, TestNodes.routes(listers, "node-0"), "ns", name, port, new Random(1));
     }
 
     private void slice(String endpoint) {

@@ -3,8 +3,13 @@ package io.jarnetes.apiserver.server.endpoints.connect;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.Query;
+import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -13,7 +18,10 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ConnectOptions {
 
     private static final List<String> FLAGS = List.of("stdin", "stdout", "stderr", "tty");
-    private static final List<String> TEXTS = List.of("container", "path");
+    private static final int LAST_PORT = 65_535;
+
+    /** Resource, name and subresource come before the path that a proxy passes on. */
+    private static final int OWN_PARTS = 3;
 
     private ConnectOptions() {}
 
@@ -23,27 +31,65 @@ public final class ConnectOptions {
     public static ObjectNode read(GroupVersionKind kind, ApiRequest request) {
         ObjectNode options =
                 Trees.object().put("kind", kind.kind()).put("apiVersion", kind.apiVersion());
-        Query query = new Query(request.query());
-        FLAGS.stream().filter(query::flag).forEach(name -> options.put(name, true));
-        TEXTS.stream()
-                .filter(name -> !query.text(name).isEmpty())
-                .forEach(name -> options.put(name, query.text(name)));
-        List<String> command = request.query().getOrDefault("command", List.of());
-        if (!command.isEmpty()) {
-            command.forEach(options.putArray("command")::add);
-        }
-        List<Integer> ports =
-                request.query().getOrDefault("ports", List.of()).stream()
-                        .filter(port -> port.matches("\\d{1,5}"))
-                        .map(Integer::valueOf)
-                        .toList();
-        if (!ports.isEmpty()) {
-            ports.forEach(options.putArray("ports")::add);
-        }
-        List<String> parts = request.info().parts();
-        if (kind.kind().endsWith("ProxyOptions") && parts.size() > 3) {
-            options.put("path", "/" + String.join("/", parts.subList(3, parts.size())));
+        switch (request.info().subresource()) {
+            case "proxy" -> Trees.putUnlessEmpty(options, "path", path(request));
+            case "portforward" ->
+                    ports(request).forEach(port -> options.withArrayProperty("ports").add(port));
+            default -> {
+                Query query = new Query(request.query());
+                FLAGS.stream().filter(query::flag).forEach(name -> options.put(name, true));
+                Trees.putUnlessEmpty(options, "container", query.text("container"));
+                command(request).forEach(word -> options.withArrayProperty("command").add(word));
+            }
         }
         return options;
+    }
+
+    static List<String> command(ApiRequest request) {
+        return request.info().subresource().equals("exec")
+                ? request.query().getOrDefault("command", List.of())
+                : List.of();
+    }
+
+    static List<Integer> ports(ApiRequest request) {
+        return request.query().getOrDefault("ports", List.of()).stream()
+                .flatMap(list -> Stream.of(list.split(",", -1)))
+                .map(ConnectOptions::port)
+                .toList();
+    }
+
+    static boolean isPort(String text) {
+        return text.matches("[0-9]{1,9}") && Integer.parseInt(text) <= LAST_PORT;
+    }
+
+    private static int port(String text) {
+        if (!isPort(text)) {
+            throw ApiException.badRequest(
+                    "cannot convert to []int32: strconv.ParseUint: parsing "
+                            + GoQuote.of(text)
+                            + (text.matches("[0-9]+")
+                                    ? ": value out of range"
+                                    : ": invalid syntax"));
+        }
+        return Integer.parseInt(text);
+    }
+
+    /** The path after {@code proxy}. Dots are resolved, so that admission sees what is called. */
+    static String path(ApiRequest request) {
+        List<String> parts = request.info().parts();
+        if (parts.size() == OWN_PARTS) {
+            return "";
+        }
+        Deque<String> kept = new ArrayDeque<>();
+        for (String part : parts.subList(OWN_PARTS, parts.size())) {
+            if (part.equals("..")) {
+                kept.pollLast();
+            } else if (!part.isEmpty() && !part.equals(".")) {
+                kept.add(part);
+            }
+        }
+        return "/"
+                + String.join("/", kept)
+                + (request.path().endsWith("/") && !kept.isEmpty() ? "/" : "");
     }
 }

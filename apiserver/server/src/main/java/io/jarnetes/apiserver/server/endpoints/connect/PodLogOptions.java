@@ -6,31 +6,28 @@ import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.text.GoQuote;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * {@code PodLogOptions}: which lines of a container's log a client wants.
  *
- * @param since older lines are left out; null for all lines
- * @param tailLines how many of the last lines are sent; null for all
- * @param limitBytes after which the log is cut off; null for no limit
+ * @param verified false to accept any certificate of the kubelet
+ * @param parameters the query for the kubelet
  */
 record PodLogOptions(
-        String container,
-        boolean previous,
-        boolean follow,
-        boolean timestamps,
-        @Nullable Instant since,
-        @Nullable Long tailLines,
-        @Nullable Long limitBytes) {
+        String container, boolean follow, boolean verified, Map<String, List<String>> parameters) {
 
     /**
      * @param pod its name, for error messages
      * @throws ApiException 400 for values of a wrong type, 422 for other invalid ones
      */
-    static PodLogOptions of(Query query, String pod, Instant now) {
+    static PodLogOptions of(Query query, String pod) {
         Long seconds = query.numberOrNull("sinceSeconds");
         Long tail = query.numberOrNull("tailLines");
         Long limit = query.numberOrNull("limitBytes");
@@ -49,17 +46,31 @@ record PodLogOptions(
         } else if (seconds != null && seconds < 1) {
             errors.add(FieldError.invalid("sinceSeconds", seconds, "must be greater than 0"));
         }
+        if (query.has("stream")) {
+            errors.add(FieldError.forbidden("stream", "may not be specified"));
+        }
         if (!errors.isEmpty()) {
             throw ApiException.invalid("", "PodLogOptions", pod, errors);
         }
         return new PodLogOptions(
                 query.text("container"),
-                query.flag("previous"),
                 query.flag("follow"),
-                query.flag("timestamps"),
-                seconds == null ? time : now.minusSeconds(Math.min(seconds, now.getEpochSecond())),
-                tail,
-                limit);
+                !query.flag("insecureSkipTLSVerifyBackend"),
+                parameters(query, time));
+    }
+
+    private static Map<String, List<String>> parameters(Query query, @Nullable Instant since) {
+        Map<String, List<String>> parameters = new HashMap<>();
+        Stream.of("follow", "previous", "timestamps")
+                .filter(query::flag)
+                .forEach(name -> parameters.put(name, List.of("true")));
+        Stream.of("sinceSeconds", "tailLines", "limitBytes")
+                .filter(name -> !query.text(name).isEmpty())
+                .forEach(name -> parameters.put(name, List.of(query.text(name))));
+        if (since != null) {
+            parameters.put("sinceTime", List.of(since.truncatedTo(ChronoUnit.SECONDS).toString()));
+        }
+        return parameters;
     }
 
     private static @Nullable Instant time(String text) {

@@ -1,136 +1,157 @@
 package io.jarnetes.apiserver.server.endpoints.connect;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.jarnetes.apiserver.server.admission.Listers;
+import io.jarnetes.apiserver.server.authentication.WebSocketTokens;
+import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
+import io.jarnetes.apiserver.server.endpoints.request.Forwarding;
+import io.jarnetes.apiserver.server.endpoints.request.Query;
+import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.registry.ListOptions;
-import io.jarnetes.apiserver.server.registry.Registry;
-import io.jarnetes.apiserver.server.registry.RequestContext;
-import io.jarnetes.apiserver.server.storage.ObjectWatch;
-import io.jarnetes.apiserver.server.storage.StoredObject;
-import io.jarnetes.apiserver.server.storage.WatchEvent;
+import io.jarnetes.apiserver.server.errors.ApiStatus;
+import io.jarnetes.apiserver.server.errors.StatusDetails;
+import io.jarnetes.apiserver.server.nodes.NodeRoutes;
+import io.jarnetes.apiserver.server.webhook.ServerErrors;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.net.HeaderRules;
+import io.jarnetes.net.client.RemoteRequest;
+import io.jarnetes.net.client.RemoteResponse;
+import io.jarnetes.net.client.RemoteServer;
+import io.jarnetes.net.proxy.ReverseProxy;
+import io.jarnetes.net.server.ResponseClosedException;
+import io.jarnetes.text.GoQuote;
+import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/**
- * {@code pods/log} of Pods on simulated nodes, which the API server answers itself: a simulated
- * node has no kubelet to ask.
- */
-final class PodLogs {
+/** {@code pods/log}: a new request to the kubelet, with none of the client's headers. */
+record PodLogs(Listers listers, NodeRoutes nodes) {
 
-    private static final String RUNTIME = "simulated://";
-    private static final Duration SLICE = Duration.ofSeconds(30);
+    private static final int BUFFER_BYTES = 32 * 1024;
+    private static final int MAX_ERROR_BYTES = 50_000;
+    private static final String BASE64 = "base64.binary.k8s.io";
+    private static final List<String> PROTOCOLS = List.of("", "binary.k8s.io", BASE64);
+    private static final Map.Entry<String, String> TEXT = Map.entry("Content-Type", "text/plain");
 
-    private final Registry registry;
-
-    PodLogs(Registry registry) {
-        this.registry = registry;
+    void send(ApiRequest request, List<Map.Entry<String, String>> headers, ApiResponse client) {
+        RequestInfo info = request.info();
+        PodLogOptions options = PodLogOptions.of(new Query(request.query()), info.name());
+        JsonNode pod = listers.existing("pods", info.namespace(), info.name());
+        String target =
+                "/containerLogs"
+                        + KubeletPaths.container(pod, options.container())
+                        + Forwarding.query(options.parameters());
+        String node = Trees.text(pod, "spec", "nodeName");
+        if (node.isEmpty()) {
+            client.start(204, List.of());
+            client.end();
+            return;
+        }
+        Backend kubelet = kubelet(node, options);
+        RemoteRequest get = new RemoteRequest("GET", target, List.of(), new byte[0], false);
+        try (RemoteServer server = kubelet.open(kubelet.authority());
+                RemoteResponse log = server.send(get, Duration.ZERO, client::onClose)) {
+            check(log, info.name());
+            copy(log.body(), options.follow(), start(headers, client), client);
+        } catch (IOException e) {
+            throw ApiException.unclassified(
+                    "Get "
+                            + GoQuote.of("https://" + kubelet.authority() + target)
+                            + ": "
+                            + e.getMessage());
+        }
     }
 
-    /** Whether the node says that its containers are simulated. */
-    boolean simulated(String node) {
+    private Backend kubelet(String node, PodLogOptions options) {
+        NodeRoutes.Kubelet kubelet = nodes.kubelet(node);
+        return Backend.of(
+                kubelet,
+                nodes.tls().forLogs(kubelet.host(), options.verified()),
+                nodes.config().timeout());
+    }
+
+    /** A kubelet's errors are plain text. */
+    private static void check(RemoteResponse log, String pod) throws IOException {
+        int code = log.status();
+        if (code / 100 == 2) {
+            return;
+        }
+        if (code < 400) {
+            throw new IOException(
+                    code / 100 == 3 ? "redirects forbidden" : "unexpected status " + code);
+        }
+        String text = new String(log.body().readNBytes(MAX_ERROR_BYTES), UTF_8);
+        throw switch (code) {
+            case 400 -> ApiException.badRequest(text);
+            case 500 -> ApiException.internalError(text);
+            default ->
+                    new ApiException(
+                            new ApiStatus(
+                                    code,
+                                    ServerErrors.reason(code),
+                                    ServerErrors.text(code, text) + " ( pods/log " + pod + ")",
+                                    new StatusDetails(pod, "", "pods/log", "", List.of(), 0)));
+        };
+    }
+
+    /** Starts the response, and returns the encoding of its parts. */
+    private static UnaryOperator<byte[]> start(
+            List<Map.Entry<String, String>> headers, ApiResponse client) {
+        if (!ReverseProxy.upgrade(headers).equalsIgnoreCase("websocket")) {
+            client.start(200, List.of(TEXT));
+            return UnaryOperator.identity();
+        }
+        String offered = HeaderRules.first(headers, WebSocketTokens.HEADER);
+        String protocol =
+                Stream.of(offered.split(",", -1))
+                        .filter(PROTOCOLS::contains)
+                        .findFirst()
+                        .orElseThrow(() -> unknown(offered));
+        client.start(200, List.of(TEXT, Map.entry(WebSocketTokens.HEADER, protocol)));
+        // Upstream's first message is empty.
+        client.write(new byte[0]);
+        return protocol.equals(BASE64) ? Base64.getEncoder()::encode : UnaryOperator.identity();
+    }
+
+    private static ApiException unknown(String protocols) {
+        return new ApiException(
+                new ApiStatus(
+                        403,
+                        "Forbidden",
+                        "requested protocol(s) are not supported: ["
+                                + protocols
+                                + "]; supports ["
+                                + String.join(" ", PROTOCOLS)
+                                + "]",
+                        null));
+    }
+
+    private static void copy(
+            InputStream log, boolean follow, UnaryOperator<byte[]> encoding, ApiResponse client) {
+        byte[] buffer = new byte[BUFFER_BYTES];
         try {
-            JsonNode tree =
-                    registry.store("", "nodes").get(RequestContext.internal(""), node, "0").tree();
-            return Trees.text(tree, "status", "nodeInfo", "containerRuntimeVersion")
-                    .startsWith(RUNTIME);
-        } catch (ApiException e) {
-            if (e.is("NotFound")) {
-                return false;
-            }
-            throw e;
-        }
-    }
-
-    /**
-     * Sends the log. With {@code follow}, this goes on until the container ends, the Pod is gone,
-     * or client or server close the connection.
-     *
-     * @param container the name of one of the Pod's containers
-     * @throws ApiException where the container has no log yet
-     */
-    void send(StoredObject pod, String container, PodLogOptions options, ApiResponse response)
-            throws InterruptedException {
-        JsonNode tree = pod.tree();
-        JsonNode state = SimulatedLog.state(tree, container, options.previous());
-        byte[] text = SimulatedLog.text(SimulatedLog.lines(tree, container, state), options);
-        response.start(200, List.of(Map.entry("Content-Type", "text/plain")));
-        response.write(text);
-        Long limit = options.limitBytes();
-        boolean whole = limit != null && text.length >= limit;
-        if (options.follow() && state.has("running") && !whole) {
-            response.flush();
-            follow(pod, container, state, options, response);
-        }
-        response.end();
-    }
-
-    private void follow(
-            StoredObject pod,
-            String container,
-            JsonNode state,
-            PodLogOptions options,
-            ApiResponse response)
-            throws InterruptedException {
-        JsonNode tree = pod.tree();
-        ListOptions one =
-                new ListOptions(
-                        "",
-                        "metadata.name=" + Trees.name(tree),
-                        String.valueOf(pod.revision()),
-                        "",
-                        0,
-                        "",
-                        false,
-                        null,
-                        null);
-        try (ObjectWatch stream =
-                registry.store("", "pods")
-                        .watch(RequestContext.internal(Trees.namespace(tree)), one)) {
-            response.onClose(stream::close);
-            while (!response.closed()) {
-                List<WatchEvent> events = stream.next(SLICE);
-                for (WatchEvent event : events) {
-                    JsonNode now = state(event, Trees.uid(tree), container);
-                    if (now == null || !state.equals(now)) {
-                        end(now, state, options, response);
-                        return;
-                    }
+            while (true) {
+                client.flush();
+                // A kubelet sends each line by itself. Only a follower needs it at once.
+                int read = follow ? log.read(buffer) : log.readNBytes(buffer, 0, buffer.length);
+                if (read <= 0) {
+                    break;
                 }
-                if (events.isEmpty() && stream.ended()) {
-                    return;
-                }
+                client.write(encoding.apply(Arrays.copyOf(buffer, read)));
             }
+        } catch (IOException e) {
+            // The client must not take a part of the log for the whole.
+            throw new ResponseClosedException("the kubelet's log was cut off: " + e.getMessage());
         }
-    }
-
-    /** The container's state after the event; null when the Pod is gone. */
-    private static @Nullable JsonNode state(WatchEvent event, String uid, String container) {
-        if (!(event instanceof WatchEvent.Change change)
-                || change.type() == WatchEvent.Type.DELETED) {
-            return null;
-        }
-        JsonNode tree = change.object().tree();
-        try {
-            return Trees.uid(tree).equals(uid) ? SimulatedLog.state(tree, container, false) : null;
-        } catch (ApiException gone) {
-            return null;
-        }
-    }
-
-    private static void end(
-            @Nullable JsonNode now, JsonNode before, PodLogOptions options, ApiResponse response) {
-        JsonNode terminated = Trees.find(now, "terminated");
-        boolean same =
-                Trees.text(terminated, "startedAt")
-                        .equals(Trees.text(before, "running", "startedAt"));
-        if (terminated != null && same) {
-            PodLogOptions rest =
-                    new PodLogOptions("", false, false, options.timestamps(), null, null, null);
-            response.write(SimulatedLog.text(List.of(SimulatedLog.ending(terminated)), rest));
-        }
+        client.end();
     }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
  * @param method in upper case
  * @param path decoded, without the query
  * @param query decoded, in the order given
+ * @param rawQuery as it was sent, with its question mark; empty for none
  * @param body empty for none; at most 3 MiB
  * @param deadline when the request times out (watches excepted)
  */
@@ -18,6 +19,7 @@ public record ApiRequest(
         String method,
         String path,
         Map<String, List<String>> query,
+        String rawQuery,
         Headers headers,
         byte[] body,
         UserInfo user,

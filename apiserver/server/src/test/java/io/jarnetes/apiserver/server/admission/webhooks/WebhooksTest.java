@@ -13,6 +13,7 @@ import io.jarnetes.apiserver.server.admission.matching.Match;
 import io.jarnetes.apiserver.server.admission.matching.ResourceVersion;
 import io.jarnetes.apiserver.server.admission.matching.VersionedRequest;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
+import io.jarnetes.apiserver.server.nodes.TestNodes;
 import io.jarnetes.apiserver.server.reviews.HookClient;
 import io.jarnetes.apiserver.server.reviews.HookClients;
 import io.jarnetes.apiserver.server.reviews.HookException;
@@ -24,7 +25,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Refusals that a transcript can't bring about. */
@@ -101,6 +101,8 @@ class WebhooksTest {
 
     private static HookClients clients() {
         return new HookClients(
-                Schema.builtIn(), new ServiceRoutes(new FakeListers(), Set.of(), new Random(1)));
+                Schema.builtIn(),
+                new ServiceRoutes(
+                        new FakeListers(), TestNodes.routes(new FakeListers()), new Random(1)));
     }
 }

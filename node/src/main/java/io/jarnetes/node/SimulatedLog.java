@@ -1,6 +1,5 @@
-package io.jarnetes.apiserver.server.endpoints.connect;
+package io.jarnetes.node;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +27,7 @@ final class SimulatedLog {
     /**
      * The container state whose log is requested: running or terminated.
      *
-     * @throws ApiException with a kubelet's message for a container that has no log yet
+     * @throws IllegalArgumentException with a kubelet's message for a container that has no log yet
      */
     static JsonNode state(JsonNode pod, String container, boolean previous) {
         JsonNode status = null;
@@ -39,12 +38,12 @@ final class SimulatedLog {
         String what =
                 "container " + GoQuote.of(container) + " in pod " + GoQuote.of(Trees.name(pod));
         if (status == null) {
-            throw ApiException.badRequest(what + " is not available");
+            throw new IllegalArgumentException(what + " is not available");
         }
         JsonNode last = Trees.find(status, "lastState", "terminated");
         if (previous) {
             if (last == null) {
-                throw ApiException.badRequest("previous terminated " + what + " not found");
+                throw new IllegalArgumentException("previous terminated " + what + " not found");
             }
             return status.path("lastState");
         }
@@ -56,7 +55,7 @@ final class SimulatedLog {
             return status.path("lastState");
         }
         String reason = Trees.text(status, "state", "waiting", "reason");
-        throw ApiException.badRequest(
+        throw new IllegalArgumentException(
                 what
                         + " is waiting to start"
                         + (reason.isEmpty() ? " - no logs yet" : ": " + reason));
@@ -119,7 +118,7 @@ final class SimulatedLog {
     }
 
     /** The lines that the options select, as text. */
-    static byte[] text(List<Line> lines, PodLogOptions options) {
+    static byte[] text(List<Line> lines, LogOptions options) {
         Instant since = options.since();
         List<Line> chosen =
                 lines.stream().filter(line -> since == null || !line.time.isBefore(since)).toList();

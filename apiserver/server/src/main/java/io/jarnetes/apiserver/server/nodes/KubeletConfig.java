@@ -1,0 +1,29 @@
+package io.jarnetes.apiserver.server.nodes;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The flags {@code --kubelet-*} and {@code --simulated-nodes}.
+ *
+ * @param authority of kubelets' certificates; null accepts any certificate, as upstream does
+ * @param addressTypes the kinds of a Node's addresses, best first
+ * @param port for Nodes that announce none
+ * @param timeout for dialling and the TLS handshake; zero for no limit
+ */
+public record KubeletConfig(
+        @Nullable Path certificate,
+        @Nullable Path key,
+        @Nullable Path authority,
+        List<String> addressTypes,
+        int port,
+        Duration timeout,
+        Set<String> simulatedNodes) {
+
+    /** Upstream's default. */
+    public static final List<String> ADDRESS_TYPES =
+            List.of("Hostname", "InternalDNS", "InternalIP", "ExternalDNS", "ExternalIP");
+}
