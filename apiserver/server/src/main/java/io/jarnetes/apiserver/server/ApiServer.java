@@ -12,6 +12,7 @@ import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.Watchdog;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.probe.Tap;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -32,14 +33,15 @@ public final class ApiServer implements AutoCloseable {
     private final Supervisor supervisor;
     private final Log log;
 
-    private ApiServer(ApiServerConfig config, EtcdConnector etcd, ServerTime time, Log log) {
+    private ApiServer(
+            ApiServerConfig config, EtcdConnector etcd, ServerTime time, Tap tap, Log log) {
         this.config = config;
         this.log = log;
         this.failure = new CompletableFuture<>();
         this.supervisor = new Supervisor(log, failure::complete);
         this.parts =
                 DaggerApiServerComponent.factory()
-                        .create(config, etcd, time.clock(), supervisor, log);
+                        .create(config, etcd, time.clock(), tap, supervisor, log);
     }
 
     /**
@@ -49,7 +51,7 @@ public final class ApiServer implements AutoCloseable {
      * @throws IllegalArgumentException when the configuration makes no sense
      */
     public static ApiServer start(ApiServerConfig config, Log log) throws IOException {
-        return start(config, new ServerTime(), log, new CompletableFuture<>());
+        return start(config, new ServerTime(), new Tap(), log, new CompletableFuture<>());
     }
 
     /**
@@ -58,9 +60,9 @@ public final class ApiServer implements AutoCloseable {
      * @throws InterruptedIOException when it gives up
      */
     static ApiServer start(
-            ApiServerConfig config, ServerTime time, Log log, CompletableFuture<Void> stop)
+            ApiServerConfig config, ServerTime time, Tap tap, Log log, CompletableFuture<Void> stop)
             throws IOException {
-        return start(config, EtcdConnector::overGrpc, time, log, stop);
+        return start(new ApiServer(config, EtcdConnector::overGrpc, time, tap, log), stop);
     }
 
     /** The same, on an etcd that is reached in another way. */
@@ -71,7 +73,11 @@ public final class ApiServer implements AutoCloseable {
             Log log,
             CompletableFuture<Void> stop)
             throws IOException {
-        ApiServer server = new ApiServer(config, etcd, time, log);
+        return start(new ApiServer(config, etcd, time, new Tap(), log), stop);
+    }
+
+    private static ApiServer start(ApiServer server, CompletableFuture<Void> stop)
+            throws IOException {
         try {
             server.open(stop);
             return server;

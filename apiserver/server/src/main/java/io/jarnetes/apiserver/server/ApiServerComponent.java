@@ -15,6 +15,7 @@ import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.encryption.Encryption;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.probe.Tap;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 
@@ -80,6 +81,7 @@ interface ApiServerComponent {
                 @BindsInstance ApiServerConfig config,
                 @BindsInstance EtcdConnector etcd,
                 @BindsInstance Clock clock,
+                @BindsInstance Tap tap,
                 @BindsInstance Supervisor supervisor,
                 @BindsInstance Log log);
     }

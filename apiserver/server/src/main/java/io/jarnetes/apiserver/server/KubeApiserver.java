@@ -8,6 +8,7 @@ import io.jarnetes.base.Program;
 import io.jarnetes.base.ServiceManager;
 import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.probe.Tap;
 import io.jarnetes.text.flags.FlagException;
 import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;
@@ -18,6 +19,19 @@ import java.util.concurrent.CompletableFuture;
 
 /** The program {@code kube-apiserver}. */
 public final class KubeApiserver implements Program {
+
+    private final Tap tap;
+
+    public KubeApiserver() {
+        this(new Tap());
+    }
+
+    /**
+     * @param tap is told of writes and of their delivery to watches
+     */
+    public KubeApiserver(Tap tap) {
+        this.tap = tap;
+    }
 
     @Override
     public String name() {
@@ -67,7 +81,7 @@ public final class KubeApiserver implements Program {
                 + flags.usage();
     }
 
-    private static int serve(Invocation invocation, ApiServerFlags flags, Log log)
+    private int serve(Invocation invocation, ApiServerFlags flags, Log log)
             throws InterruptedException {
         if (flags.noServiceRange()) {
             log.warn(
@@ -89,6 +103,7 @@ public final class KubeApiserver implements Program {
                 ApiServer.start(
                         flags.config().withComponents(ComponentPorts.of(invocation.env())),
                         invocation.time(),
+                        tap,
                         log,
                         invocation.stop())) {
             notifyServiceManager(invocation, log);

@@ -10,6 +10,7 @@ import io.jarnetes.apiserver.server.storage.etcd.EtcdConnection;
 import io.jarnetes.base.Eventually;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.probe.Tap;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -99,6 +100,7 @@ class DefinitionsAtOnceTest {
                                 ServedApi.config(dir),
                                 (config, loops) -> EtcdConnection.to(etcd),
                                 Clock.systemUTC(),
+                                new Tap(),
                                 new Supervisor(Log.none(), failure -> {}),
                                 Log.none());
         GroupVersion extensions = new GroupVersion("apiextensions.k8s.io", "v1");

@@ -332,6 +332,7 @@ public final class EtcdServer implements AutoCloseable {
         if (!closed.compareAndSet(false, true)) {
             return;
         }
+        runtime.probe().stopping();
         log.info("closing etcd server", "name", config.name());
         handOver();
         tasks.close();
@@ -343,7 +344,7 @@ public final class EtcdServer implements AutoCloseable {
     }
 
     private void handOver() {
-        if (!member.isLeader() || failure.isDone()) {
+        if (!member.isLeader() || failure.isDone() || runtime.probe().isKilled()) {
             return;
         }
         OptionalLong target = longestConnected();

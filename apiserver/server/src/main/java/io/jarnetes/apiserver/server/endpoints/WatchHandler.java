@@ -12,6 +12,7 @@ import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.storage.ObjectWatch;
 import io.jarnetes.apiserver.server.storage.WatchEvent;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.apiserver.server.trace.RequestTrace;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.net.server.ResponseClosedException;
 import java.time.Duration;
@@ -140,7 +141,12 @@ public final class WatchHandler {
     private void write(List<WatchEvent> burst, WatchFrames frames, ApiResponse response) {
         for (WatchEvent event : burst) {
             switch (event) {
-                case WatchEvent.Change change -> encode(change, frames).ifPresent(response::write);
+                case WatchEvent.Change change ->
+                        encode(change, frames)
+                                .ifPresent(frame -> {
+                                    RequestTrace.notified(change.object().revision());
+                                    response.write(frame);
+                                });
                 case WatchEvent.Bookmark mark ->
                         response.write(frames.bookmark(mark.revision(), mark.initialEventsEnd()));
                 case WatchEvent.Failure failure ->

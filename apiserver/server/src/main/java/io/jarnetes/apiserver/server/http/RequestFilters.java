@@ -22,8 +22,10 @@ import io.jarnetes.apiserver.server.http.answers.Answers;
 import io.jarnetes.apiserver.server.http.answers.PathMux;
 import io.jarnetes.apiserver.server.http.answers.StatusEncoder;
 import io.jarnetes.apiserver.server.regexp.GoRegexp;
+import io.jarnetes.apiserver.server.trace.RequestTrace;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.metrics.Metrics;
+import io.jarnetes.base.probe.Tap;
 import io.jarnetes.net.server.ResponseClosedException;
 import io.jarnetes.text.GoDuration;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -60,6 +62,7 @@ public final class RequestFilters implements Application {
     private final @Nullable Auditor auditor;
     private final Cors cors;
     private final Clock clock;
+    private final Tap tap;
     private final Log log;
 
     /**
@@ -101,6 +104,7 @@ public final class RequestFilters implements Application {
             @Nullable Auditor auditor,
             Metrics metrics,
             Clock clock,
+            Tap tap,
             Log log) {
         this.authenticator = authenticator;
         this.authorizer = authorizer;
@@ -121,6 +125,7 @@ public final class RequestFilters implements Application {
         this.auditor = auditor;
         this.cors = new Cors(settings.corsOrigins());
         this.clock = clock;
+        this.tap = tap;
         this.log = log;
     }
 
@@ -395,6 +400,24 @@ public final class RequestFilters implements Application {
         return body;
     }
 
+    private void withTrace(ApiRequest request, ServerExchange exchange) throws Exception {
+        RequestInfo info = request.info();
+        // A watch may still be open when somebody begins to listen.
+        if (!tap.isOn() && !info.verb().equals("watch")) {
+            resources.handle(request, exchange);
+            return;
+        }
+        String agent = exchange.headers().get("User-Agent", "");
+        new RequestTrace(
+                        tap,
+                        exchange.arrivedNanos(),
+                        request.user().name(),
+                        agent,
+                        info.verb(),
+                        info.path())
+                .run(() -> resources.handle(request, exchange));
+    }
+
     private void dispatch(
             ServerExchange exchange,
             RequestInfo info,
@@ -414,7 +437,7 @@ public final class RequestFilters implements Application {
                         info,
                         clock.instant().plus(settings.requestTimeout()));
         if (info.isResourceRequest()) {
-            resources.handle(request, exchange);
+            withTrace(request, exchange);
             return;
         }
         ApiHandler handler = paths.find(info.path()).orElse(null);

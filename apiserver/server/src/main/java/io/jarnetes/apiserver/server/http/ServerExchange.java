@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ServerExchange implements ApiResponse, Holder {
 
+    private final long arrivedNanos = System.nanoTime();
     private final Channel channel;
     private final ConnectionInfo connection;
     private final HttpRequest head;
@@ -402,5 +403,9 @@ final class ServerExchange implements ApiResponse, Holder {
         closed.complete(null);
         outbox.wake();
         body.cancel();
+    }
+
+    long arrivedNanos() {
+        return arrivedNanos;
     }
 }

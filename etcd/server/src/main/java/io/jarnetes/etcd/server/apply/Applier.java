@@ -72,6 +72,7 @@ public final class Applier {
      */
     public void apply(Entry entry) {
         boolean fresh = entry.index() > stores.backend().consistentIndex();
+        events.applying();
         switch (entry.type()) {
             case NORMAL -> normal(entry, fresh);
             case CONF_CHANGE -> confChange(entry, fresh);
@@ -83,6 +84,7 @@ public final class Applier {
         }
         if (fresh) {
             stores.backend().applied(entry.index(), entry.term());
+            events.applied(entry);
         }
     }
 

@@ -2,11 +2,19 @@ package io.jarnetes.etcd.server.apply;
 
 import io.jarnetes.etcd.raft.message.ConfChange;
 import io.jarnetes.etcd.raft.message.ConfState;
+import io.jarnetes.etcd.raft.message.Entry;
 import io.jarnetes.etcd.storage.membership.Member;
 import org.jspecify.annotations.Nullable;
 
 /** The applier's calls to the rest of the member, all on the apply thread. */
 public interface ApplyEvents {
+
+    /** The next entry begins. */
+    default void applying() {}
+
+    /** An entry has ended that the database didn't have yet. */
+    default void applied(Entry entry) {}
+
     /**
      * Passes a conf change to raft, with node id 0 if it was refused, and waits for the new
      * configuration.

@@ -12,6 +12,9 @@ public interface DriverEvents {
     /** Leader or role changed. */
     void softState(SoftState state);
 
+    /** These entries, which may be none, have reached this member's disk. */
+    default void appended(List<Entry> entries) {}
+
     /** Entries to be applied, in order; all are on this member's disk. */
     void committed(List<Entry> entries);
 

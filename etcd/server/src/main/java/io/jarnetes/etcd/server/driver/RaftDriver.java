@@ -182,6 +182,7 @@ public final class RaftDriver {
             events.snapshotSaved(snapshot);
         }
         storage.append(ready.entries());
+        events.appended(ready.entries());
         if (!ready.hardState().isEmpty()) {
             storage.setHardState(ready.hardState());
         }

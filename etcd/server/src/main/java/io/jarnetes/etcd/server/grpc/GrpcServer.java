@@ -8,6 +8,7 @@ import io.jarnetes.etcd.server.budget.MemoryBudget;
 import io.jarnetes.etcd.server.exchange.HttpService;
 import io.jarnetes.etcd.server.net.ClientDescriptors;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
+import io.jarnetes.etcd.server.probe.MemberProbe;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -44,6 +45,7 @@ public final class GrpcServer {
     private final ServerContext context;
     private final MemoryBudget budget;
     private final ClientDescriptors descriptors;
+    private final MemberProbe probe;
     private final List<Channel> listeners = new ArrayList<>();
 
     /** Each future completes once the connection is closed and its calls are cancelled. */
@@ -65,6 +67,7 @@ public final class GrpcServer {
         this.context = new ServerContext(new Methods(services), limits, traffic, http, log);
         this.budget = runtime.memory();
         this.descriptors = runtime.descriptors();
+        this.probe = runtime.probe();
     }
 
     /**
@@ -107,6 +110,7 @@ public final class GrpcServer {
             channel.close();
             return;
         }
+        probe.clientConnected(channel);
         Promise<Channel> gone = channel.eventLoop().newPromise();
         connections.put(channel, gone);
         ConnectionShare memory = budget.connect(bytes -> evict(channel, bytes));

@@ -23,6 +23,7 @@ import io.jarnetes.etcd.server.driver.SnapshotSchedule;
 import io.jarnetes.etcd.server.metrics.ServerMetrics;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.jarnetes.etcd.server.peer.Transport;
+import io.jarnetes.etcd.server.probe.ApplyObserver;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.membership.Member;
 import java.time.Duration;
@@ -54,6 +55,7 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
     private final SnapshotTransfer transfer;
     private final KnownPeers peers;
     private final Compactor compactor;
+    private final ApplyObserver observer;
     private @Nullable Transport transport;
     private @Nullable EtcdMember owner;
     private @Nullable MemberEvents events;
@@ -80,6 +82,7 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
         this.supervisor = supervisor;
         this.log = log;
         warningNanos = config.timing().warningApply().toNanos();
+        observer = new ApplyObserver(runtime.probe(), () -> boot.stores().mvcc().revision());
         peers = new KnownPeers(boot, runtime, metrics, supervisor);
         transfer = new SnapshotTransfer(boot, opener, runtime, log);
         SnapshotSchedule snapshots =
@@ -249,7 +252,18 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
     }
 
     @Override
+    public void applying() {
+        observer.applying();
+    }
+
+    @Override
+    public void applied(Entry entry) {
+        observer.applied(entry);
+    }
+
+    @Override
     public void done(long requestId, ApplyResult result) {
+        observer.answered(requestId);
         proposals.done(requestId, result);
     }
 

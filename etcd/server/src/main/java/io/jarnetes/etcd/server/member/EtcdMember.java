@@ -294,6 +294,7 @@ public final class EtcdMember {
             return CompletableFuture.failedFuture(ServerError.TOO_MANY_REQUESTS.exception());
         }
         CompletableFuture<ApplyResult> future = core.proposals().register(id, data.length, where);
+        runtime.probe().proposed(id);
         core.raft().propose(data);
         return future;
     }

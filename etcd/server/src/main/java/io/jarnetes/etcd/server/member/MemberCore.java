@@ -13,6 +13,7 @@ import io.jarnetes.etcd.server.driver.AppliedWaits;
 import io.jarnetes.etcd.server.metrics.ServerMetrics;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.jarnetes.etcd.server.peer.Transport;
+import io.jarnetes.etcd.server.probe.MemberProbe;
 import java.util.function.Consumer;
 
 /** Starts and stops a member's two threads, {@link RaftSide} and {@link ApplySide}. */
@@ -22,6 +23,7 @@ public final class MemberCore {
     private final AppliedWaits applied;
     private final RaftSide raft;
     private final ApplySide apply;
+    private final MemberProbe probe;
     private volatile boolean stopped;
 
     public MemberCore(
@@ -35,9 +37,10 @@ public final class MemberCore {
             Supervisor supervisor,
             Log log) {
         stores = boot.stores();
+        probe = runtime.probe();
         proposals = new Proposals(config.timing().request().toNanos());
         applied = new AppliedWaits(boot.applied());
-        raft = new RaftSide(config, boot, ids, applied, proposals, metrics, supervisor, log);
+        raft = new RaftSide(config, boot, ids, applied, proposals, metrics, probe, supervisor, log);
         apply =
                 new ApplySide(
                         config,
@@ -99,7 +102,11 @@ public final class MemberCore {
         apply.stop();
         raft.stop();
         proposals.close(ServerError.STOPPED.exception());
-        stores.backend().close();
+        if (probe.isKilled()) {
+            stores.backend().closeWithoutCommit();
+        } else {
+            stores.backend().close();
+        }
         raft.closeLog();
     }
 }

@@ -26,6 +26,8 @@ import io.jarnetes.etcd.server.driver.WalLog;
 import io.jarnetes.etcd.server.metrics.ServerMetrics;
 import io.jarnetes.etcd.server.peer.ReceiveBuffers;
 import io.jarnetes.etcd.server.peer.Transport;
+import io.jarnetes.etcd.server.probe.MemberProbe;
+import io.jarnetes.etcd.server.probe.RaftObserver;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -76,6 +78,7 @@ final class RaftSide implements DriverEvents, ApplyDriver.Raft {
     private final Leadership leadership;
     private final HeartbeatDelays heartbeats;
     private final Proposals proposals;
+    private final RaftObserver observer;
     private final ReceiveBuffers received = new ReceiveBuffers();
     private final AtomicInteger questions = new AtomicInteger();
     private @Nullable Transport transport;
@@ -88,6 +91,7 @@ final class RaftSide implements DriverEvents, ApplyDriver.Raft {
             AppliedWaits applied,
             Proposals proposals,
             ServerMetrics metrics,
+            MemberProbe probe,
             Supervisor supervisor,
             Log log) {
         this.config = config;
@@ -103,6 +107,7 @@ final class RaftSide implements DriverEvents, ApplyDriver.Raft {
                         System::nanoTime,
                         log);
         RawNode node = new RawNode(raftConfig(config, boot, log));
+        observer = new RaftObserver(probe, boot.memberId(), node, boot.storage(), applied::applied);
         campaign = new Campaign(boot.memberId(), node);
         lostLeader = new LostLeader(boot.memberId(), node);
         walLog =
@@ -215,7 +220,9 @@ final class RaftSide implements DriverEvents, ApplyDriver.Raft {
         loop.execute(() -> {
             received.leave(message);
             lostLeader.heard(message.from());
+            observer.received(message);
             driver.step(message);
+            observer.look();
         });
     }
 
@@ -307,6 +314,7 @@ final class RaftSide implements DriverEvents, ApplyDriver.Raft {
 
     private void send(List<Message> messages) {
         heartbeats.sending(messages);
+        observer.sending(messages);
         Transport network = transport;
         if (network != null && !messages.isEmpty()) {
             network.send(messages);
@@ -335,10 +343,17 @@ final class RaftSide implements DriverEvents, ApplyDriver.Raft {
                     "late",
                     Duration.ofNanos(lateNanos));
         }
+        observer.ticked();
+    }
+
+    @Override
+    public void appended(List<Entry> entries) {
+        observer.appended(entries);
     }
 
     @Override
     public void committed(List<Entry> entries) {
+        observer.look();
         leadership.publish(driver.hardState());
         stores().committed(entries);
     }
@@ -355,6 +370,7 @@ final class RaftSide implements DriverEvents, ApplyDriver.Raft {
 
     @Override
     public void snapshotWanted(Message message) {
+        observer.sending(List.of(message));
         stores().snapshotWanted(message);
     }
 

@@ -3,6 +3,7 @@ package io.jarnetes.etcd.server.net;
 import io.jarnetes.base.NettyTransport;
 import io.jarnetes.etcd.server.budget.ClientWork;
 import io.jarnetes.etcd.server.budget.MemoryBudget;
+import io.jarnetes.etcd.server.probe.MemberProbe;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -22,6 +23,7 @@ import java.util.concurrent.TimeUnit;
  * @param memory what the clients of all members may occupy
  * @param clientWork the way into the background pool for clients' requests
  * @param descriptors limits the connections of clients
+ * @param probe the only part that belongs to one member; see {@link #probedBy}
  */
 public record EtcdRuntime(
         EventLoopGroup loops,
@@ -29,7 +31,8 @@ public record EtcdRuntime(
         ExecutorService commits,
         MemoryBudget memory,
         ClientWork clientWork,
-        ClientDescriptors descriptors)
+        ClientDescriptors descriptors,
+        MemberProbe probe)
         implements AutoCloseable {
     private static final int BACKGROUND_THREADS = 2;
     private static final long IDLE_SECONDS = 10;
@@ -66,12 +69,18 @@ public record EtcdRuntime(
                 commits,
                 MemoryBudget.ofHeap(),
                 new ClientWork(background, BACKGROUND_THREADS),
-                ClientDescriptors.ofProcess());
+                ClientDescriptors.ofProcess(),
+                MemberProbe.none());
+    }
+
+    /** The same threads and memory, for one member that is observed and can be given faults. */
+    public EtcdRuntime probedBy(MemberProbe own) {
+        return new EtcdRuntime(loops, background, commits, memory, clientWork, descriptors, own);
     }
 
     /** The threads for connections between members. */
     public PeerLoops peerLoops() {
-        return new PeerLoops(loops, commits);
+        return new PeerLoops(loops, commits, probe::peerConnected);
     }
 
     /** To be called when all members are closed. */

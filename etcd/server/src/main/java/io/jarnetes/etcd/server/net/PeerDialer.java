@@ -60,6 +60,7 @@ public final class PeerDialer {
             connect(
                             url,
                             channel -> {
+                                loops.connected().accept(channel);
                                 build(channel, context, url, handler);
                                 connected(channel, context, result);
                             })

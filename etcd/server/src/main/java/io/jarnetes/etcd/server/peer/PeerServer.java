@@ -117,6 +117,7 @@ public final class PeerServer implements AutoCloseable {
             return;
         }
         channels.add(channel);
+        transport.context().loops().connected().accept(channel);
         if (tls != null) {
             channel.pipeline()
                     .addLast(

@@ -397,6 +397,13 @@ public final class Backend implements AutoCloseable {
             if (failure == null) {
                 commit();
             }
+            closeWithoutCommit();
+        }
+    }
+
+    /** Leaves the file as a killed process would: the next start replays the rest from the log. */
+    public void closeWithoutCommit() {
+        synchronized (fileLock) {
             closed = true;
             state.file().release();
             open.retire();

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.storage.etcd;
 
+import io.jarnetes.apiserver.server.trace.RequestTrace;
 import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdException;
 import io.jarnetes.etcd.client.RangeParts;
@@ -107,7 +108,11 @@ public final class EtcdClientKv implements EtcdKv {
 
     private Outcome conditional(Compare compare, Op write, byte[] name) {
         Op.Txn txn = new Op.Txn(List.of(compare), List.of(write), List.of(Op.get(name)));
+        long sentNanos = System.nanoTime();
         OpResult.Txn result = await(client.kv().txn(txn));
+        if (result.succeeded()) {
+            RequestTrace.stored(sentNanos, result.header().revision());
+        }
         Kv current = null;
         if (!result.succeeded() && result.results().getFirst() instanceof OpResult.Range range) {
             current = kvOrNull(range.first());

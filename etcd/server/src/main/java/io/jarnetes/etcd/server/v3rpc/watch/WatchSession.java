@@ -15,6 +15,7 @@ import io.jarnetes.etcd.server.budget.Share;
 import io.jarnetes.etcd.server.member.Caller;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.metrics.LatencyMetrics;
+import io.jarnetes.etcd.server.probe.MemberProbe;
 import io.jarnetes.etcd.server.v3rpc.call.Rpc;
 import io.jarnetes.etcd.storage.mvcc.kv.MvccException;
 import io.jarnetes.etcd.storage.mvcc.watch.WatchConsumer;
@@ -77,6 +78,9 @@ final class WatchSession
 
         /** Whether nothing was sent since progress was last due. */
         boolean quiet = true;
+
+        /** The store's revision when the watcher was created. */
+        long since;
 
         Watched(WatchCreateRequest request) {
             prevKv = request.getPrevKv();
@@ -237,6 +241,14 @@ final class WatchSession
             call.onNext(messages.progress(id, response.revision()));
         } else {
             watch.quiet = false;
+            MemberProbe probe = member.runtime().probe();
+            if (probe.isObserved()) {
+                response.events().stream()
+                        .mapToLong(event -> event.kv().modRevision())
+                        .filter(revision -> revision > watch.since)
+                        .distinct()
+                        .forEach(probe::delivered);
+            }
             sendNext(new EventMessages(member, response, watch.prevKv, watch.fragment));
         }
     }
@@ -286,6 +298,7 @@ final class WatchSession
             // Read the revision only after the watcher exists, so that it will see every later
             // change.
             long revision = stream.revision();
+            watch.since = revision;
             control(messages.created(id, revision));
             reportProgress(request);
             if (start != 0 && start <= revision) {

@@ -1,0 +1,27 @@
+package io.jarnetes.base.probe;
+
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Where servers report their events. They check {@link #isOn} before they create one. */
+public final class Tap {
+    private volatile @Nullable Consumer<ProbeEvent> listener;
+
+    public boolean isOn() {
+        return listener != null;
+    }
+
+    /**
+     * @param only replaces any earlier listener; runs on raft's threads, so it must not block
+     */
+    public void listen(Consumer<ProbeEvent> only) {
+        listener = only;
+    }
+
+    public void emit(ProbeEvent event) {
+        Consumer<ProbeEvent> present = listener;
+        if (present != null) {
+            present.accept(event);
+        }
+    }
+}
