@@ -1,0 +1,166 @@
+package io.jarnetes.console.raft;
+
+import io.jarnetes.base.probe.MemberAction;
+import io.jarnetes.base.probe.MemberState;
+import io.jarnetes.base.probe.Probe;
+import io.jarnetes.console.http.Call;
+import io.jarnetes.console.http.ConsoleException;
+import io.jarnetes.console.http.ConsoleException.Code;
+import io.jarnetes.console.http.Feature;
+import io.jarnetes.console.http.Routes;
+import io.jarnetes.etcd.ctl.client.ClientException;
+import io.jarnetes.etcd.ctl.etcdctl.MemberReader;
+import io.jarnetes.text.Shell;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The members' state, their events, and the buttons. */
+public final class RaftRoutes implements Feature {
+    private static final int MAX_EVENTS = 500;
+
+    private final @Nullable Cluster cluster;
+    private final @Nullable Probe probe;
+    private final Recorder recorder;
+    private final boolean readOnly;
+
+    /**
+     * @param cluster null for a snapshot file
+     * @param probe null unless the members run in this process
+     */
+    public RaftRoutes(
+            @Nullable Cluster cluster, @Nullable Probe probe, Recorder recorder, boolean readOnly) {
+        this.cluster = cluster;
+        this.probe = probe;
+        this.recorder = recorder;
+        this.readOnly = readOnly;
+    }
+
+    @Override
+    public void addTo(Routes routes) {
+        routes.get("/api/raft", _ -> state());
+        routes.get("/api/raft/events", this::events);
+        routes.post("/api/raft/action", call -> Map.of("command", act(call.body())));
+    }
+
+    private List<MemberState> own() {
+        return probe == null ? List.of() : probe.members();
+    }
+
+    private Overview overview() {
+        return new Overview(cluster == null ? List.of() : cluster.members(false), own());
+    }
+
+    private ObjectNode state() {
+        Overview overview = overview();
+        ObjectNode json =
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("now", recorder.millis(System.nanoTime()))
+                        .put("leader", overview.leader().map(Overview.Row::name).orElse(null))
+                        .put("quorum", overview.hasQuorum())
+                        .put("majority", overview.majority())
+                        .put("inProcess", probe != null)
+                        .put("unavailable", cluster == null ? "snapshot" : null);
+        json.set("mend", probe == null ? json.nullNode() : button(probe, MemberAction.MEND, ""));
+        ArrayNode members = json.putArray("members");
+        for (Overview.Row row : overview.rows()) {
+            ObjectNode member = overview.json(row);
+            ArrayNode buttons = member.putArray("actions");
+            if (probe != null && row.own() != null) {
+                for (MemberAction action : Overview.actions(row.own())) {
+                    buttons.add(button(probe, action, row.name()));
+                }
+            }
+            overview.handOverAt(row)
+                    .ifPresent(
+                            at -> buttons.add(button(Overview.MOVE_LEADER, moveCommand(at, row))));
+            members.add(member);
+        }
+        return json;
+    }
+
+    private ObjectNode button(Probe present, MemberAction action, String member) {
+        return button(action.word(), present.command(action, member));
+    }
+
+    private ObjectNode button(String action, String command) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("action", action)
+                .put("command", command)
+                .put("enabled", !readOnly);
+    }
+
+    /** etcdctl refuses {@code --endpoints} where the variable is set, as it is in all lessons. */
+    private static String moveCommand(String leader, Overview.Row target) {
+        return "ETCDCTL_ENDPOINTS=%s etcdctl move-leader %x"
+                .formatted(Shell.quoted(leader), target.asked().id());
+    }
+
+    private Map<String, Object> events(Call call) {
+        boolean heartbeats = call.text("heartbeats").isEmpty() || call.flag("heartbeats");
+        long cursor = call.number("after", 0, 0, Long.MAX_VALUE);
+        Recorder.Page page = recorder.after(cursor, heartbeats, EventJson::isShown, MAX_EVENTS);
+        MemberNames names = new MemberNames(own());
+        List<ObjectNode> events = new ArrayList<>();
+        for (Recorder.Numbered each : page.events()) {
+            events.add(
+                    EventJson.of(each.event(), names)
+                            .put("seq", each.seq())
+                            .put("at", recorder.millis(each.event().nanos())));
+        }
+        return Map.of("next", page.next(), "skipped", page.skipped(), "events", events);
+    }
+
+    private String act(JsonNode body) {
+        String word = body.path("action").stringValue("");
+        String member = body.path("member").stringValue("");
+        if (word.equals(Overview.MOVE_LEADER)) {
+            return moveLeader(member);
+        }
+        MemberAction action = MemberAction.of(word).orElse(null);
+        if (action == null) {
+            throw new ConsoleException(Code.BAD_REQUEST, "there is no action \"" + word + "\"");
+        }
+        if (probe == null) {
+            throw new ConsoleException(
+                    Code.ABSENT, "only the console of `up` can do this, to its own members");
+        }
+        try {
+            probe.act(action, member);
+            return probe.command(action, member);
+        } catch (IllegalArgumentException e) {
+            throw new ConsoleException(Code.BAD_REQUEST, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private String moveLeader(String name) {
+        Overview overview = overview();
+        Overview.Row target =
+                overview.rows().stream()
+                        .filter(row -> row.name().equals(name))
+                        .findFirst()
+                        .orElse(null);
+        if (cluster == null || target == null) {
+            throw new ConsoleException(Code.BAD_REQUEST, "there is no member \"" + name + "\"");
+        }
+        String leader = overview.handOverAt(target).orElse(null);
+        if (leader == null) {
+            throw new ConsoleException(
+                    Code.CONFLICT,
+                    name + " can take over only while it follows a leader that has a quorum");
+        }
+        try (MemberReader reader = cluster.connect(leader)) {
+            reader.moveLeader(target.asked().id());
+            return moveCommand(leader, target);
+        } catch (ClientException e) {
+            throw new ConsoleException(Code.UNAVAILABLE, "the leader hasn't moved: " + e.text());
+        }
+    }
+}
