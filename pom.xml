@@ -106,6 +106,7 @@
     <bcrypt.version>0.10.2</bcrypt.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <cel.version>0.14.0</cel.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <dagger.version>2.60.1</dagger.version>
     <errorprone.version>2.50.0</errorprone.version>
     <fabric8.version>8.0.0</fabric8.version>

@@ -19,6 +19,14 @@
       <version>10.28.0</version>
     </dependency>
     <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-gfm-tables</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.jarnetes</groupId>
       <artifactId>base</artifactId>
     </dependency>
@@ -41,4 +49,22 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The view Lessons shows the manual's own pages. -->
+      <resource>
+        <directory>../docs/labs</directory>
+        <targetPath>io/jarnetes/console/lessons</targetPath>
+        <includes>
+          <include>*.md</include>
+          <include>zh-TW/*.md</include>
+          <include>checks.txt</include>
+        </includes>
+      </resource>
+    </resources>
+  </build>
 </project>

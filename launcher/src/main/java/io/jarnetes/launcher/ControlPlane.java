@@ -1,5 +1,7 @@
 package io.jarnetes.launcher;
 
+import io.jarnetes.launcher.console.UpConsole;
+import io.jarnetes.apiserver.server.KubeApiserver;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.launcher.components.CommandLines;
@@ -64,7 +66,7 @@ public final class ControlPlane implements AutoCloseable {
     private final EtcdMembers members = new EtcdMembers();
     private final ServerTime time = new ServerTime();
     private final Components components;
-    private @Nullable Snapshots snapshots;
+    private @Nullable Snapshots snapshots; private @Nullable UpConsole console;
 
     private ControlPlane(
             DataDirectory directory,
@@ -90,17 +92,17 @@ public final class ControlPlane implements AutoCloseable {
      */
     public static ControlPlane start(UpOptions options, Progress progress) {
         boolean inLab = LabContainer.isIndicatedBy(System.getenv());
-        return start(options, inLab, progress, new CompletableFuture<>());
+        return start(options, inLab, null, progress, new CompletableFuture<>());
     }
 
     /** Starts everything, but returns early, without being ready, once {@code stop} completes. */
     static ControlPlane start(
-            UpOptions options, boolean inLab, Progress progress, CompletableFuture<Void> stop) {
+            UpOptions options, boolean inLab, @Nullable UpConsole console, Progress progress, CompletableFuture<Void> stop) {
         refuseWindows();
         DataDirectory directory = DataDirectory.open(options.dataDir());
         try {
             ControlPlane cluster = prepare(directory, options, inLab, progress);
-            try {
+            cluster.console = console; try {
                 cluster.run(stop);
             } catch (RuntimeException | Error e) {
                 cluster.stopAll();
@@ -156,7 +158,7 @@ public final class ControlPlane implements AutoCloseable {
 
     private Component launch(CommandLines.Line line) {
         Map<String, Supplier<Program>> programs = Programs.all();
-        programs.put(members.name(), () -> members);
+        programs.put("etcd", () -> members.program(line.component())); programs.put("kube-apiserver", () -> new KubeApiserver(members.tap()));
         Supplier<Program> program = programs.get(line.program());
         if (program == null) {
             throw new IllegalStateException("no program " + line.program());
@@ -185,7 +187,7 @@ public final class ControlPlane implements AutoCloseable {
         if (awaitReady(stop)) {
             components.ready();
             credentials.remoteAccess().ifPresent(progress::notice);
-            directory.ready(EnvFile.text(this));
+            if (console != null) { console.open(directory.path(), members, components, progress); } directory.ready(EnvFile.text(this));
             // A temporary control plane makes the key only when its kubeconfig is asked for, so
             // that it doesn't take CPU time from the first test.
             if (!options.temporary()) {
@@ -357,7 +359,9 @@ public final class ControlPlane implements AutoCloseable {
         directory.close();
     }
 
-    private void stopAll() {
+    private void stopAll() { if (console != null) { console.close(progress); }
+// The other components give up their leases as they stop, for which they need etcd.
+members.liftFaults();
         synchronized (this) {
             if (snapshots != null) {
                 snapshots.close();

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher;
 
+import io.jarnetes.launcher.faults.MemberCommand;
 import io.jarnetes.base.Program;
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
 import io.jarnetes.etcd.extras.EtcdExtras;
@@ -31,7 +32,7 @@ final class Programs {
         commands.put("status", StatusCommand::new);
         commands.put("env", EnvCommand::new);
         commands.put("logs", LogsCommand::new);
-        commands.put("stop", StopCommand::new);
+        commands.put("stop", StopCommand::new); commands.put("member", MemberCommand::new);
         commands.put("registry", RegistryCommand::new);
         commands.put("console", ConsoleCommand::new);
         commands.put("pki", PkiCommand::new);

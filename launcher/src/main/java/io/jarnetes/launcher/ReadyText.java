@@ -14,9 +14,10 @@ final class ReadyText {
 
     /**
      * @param dir the data directory, absolute
+ * @param console a whole line, or nothing
      * @param highlighted whether to print the commands in bold
      */
-    static String of(Path dir, boolean highlighted) {
+    static String of(Path dir, String console, boolean highlighted) {
         String text =
                 """
                 In another shell:
@@ -26,13 +27,13 @@ final class ReadyText {
                   <etcdctl get /registry --prefix --keys-only>
 
                 Ctrl-C stops everything; the next start brings it back as it was.
-                Logs:        %s
+                %sLogs:        %s
                 Start over:  stop, then rm -r %s
                 """;
         return text.replace("<", highlighted ? BOLD : "")
                 .replace(">", highlighted ? PLAIN : "")
                 .formatted(
-                        quoted(DataDirectory.envFile(dir)),
+                        quoted(DataDirectory.envFile(dir)), console,
                         quoted(DataDirectory.logs(dir)),
                         quoted(dir));
     }

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.commands;
 
+import io.jarnetes.launcher.directory.FaultFile;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.launcher.directory.DataDirectory;
@@ -41,7 +42,7 @@ public final class StatusCommand extends OwnCommand {
         }
         List<ComponentHealth> components = HealthCheck.of(dir, Remembered.read(dir)).all();
         StatusTable table = new StatusTable(components, StatusFile.read(dir), Instant.now());
-        invocation.out().print(table.text(Terminal.width(invocation)));
+        FaultFile.read(dir).forEach(table::fault); invocation.out().print(CommandName.of(invocation.env()).in(table.text(Terminal.width(invocation))));
         return table.healthy() ? 0 : 1;
     }
 }

@@ -1,5 +1,11 @@
 package io.jarnetes.launcher.components;
 
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.time.Duration;
+import io.jarnetes.base.probe.Tap;
+import io.jarnetes.etcd.server.probe.MemberProbe;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.etcd.extras.EtcdExtras;
@@ -12,20 +18,32 @@ import org.jspecify.annotations.Nullable;
  * heartbeats and their answers wake fewer threads. Waking threads is most of what an idle cluster
  * costs.
  */
-public final class EtcdMembers implements Program, AutoCloseable {
+public final class EtcdMembers implements AutoCloseable {
     private static final int LOOP_THREADS = 2;
 
-    private @Nullable EtcdRuntime runtime;
+    private final Tap tap = new Tap(); private final Map<String, MemberProbe> probes = new ConcurrentHashMap<>(); private @Nullable EtcdRuntime runtime;
 
-    @Override
+    /** Where the members, and the API server, report their events. */
+public Tap tap() { return tap; }
+
+/** Empty unless this component is a member. */
+public Optional<MemberProbe> probe(String name) { return Optional.ofNullable(probes.get(name)); }
+
+/** Ends all pauses, cuts and delays. */
+public void liftFaults() { for (MemberProbe probe : probes.values()) { probe.cut(false); probe.delay(Duration.ZERO); probe.unpause(); } }
+
+/** The program for the next run of a member. */
+public Program program(String name) {
+MemberProbe probe = probes.computeIfAbsent(name, _ -> new MemberProbe(name, tap));
+probe.starting();
+return new Program() { @Override
     public String name() {
         return "etcd";
     }
 
     @Override
     public int run(Invocation invocation) throws Exception {
-        return new EtcdProgram(runtime(), new EtcdExtras()).run(invocation);
-    }
+        return new EtcdProgram(runtime().probedBy(probe), new EtcdExtras()).run(invocation); } }; }
 
     /** The first member creates it, so that the other components don't wait for Netty to load. */
     private synchronized EtcdRuntime runtime() {

@@ -83,7 +83,7 @@ public final class DataDirectory implements AutoCloseable {
         try {
             DataDirectory directory = new DataDirectory(dir, lock, made);
             directory.removeEnv();
-            StatusFile.delete(dir);
+            StatusFile.delete(dir); FaultFile.delete(dir);
             return directory;
         } catch (IOException | RuntimeException e) {
             lock.close();
@@ -232,15 +232,7 @@ public final class DataDirectory implements AutoCloseable {
      */
     public void ready(String text) {
         Path file = envFile(dir);
-        Path part = dir.resolve("jarnetes.env.part");
-        try {
-            Files.deleteIfExists(part);
-            Files.createFile(
-                    part,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rw-------")));
-            Files.writeString(part, text);
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+        try { PrivateFile.write(file, text);
             lock.ready();
         } catch (IOException e) {
             throw new UserException(file + " can't be written: " + Sentence.of(e), e);

@@ -110,7 +110,7 @@ public final class HealthCheck {
 
     private ComponentHealth apiserver(ApiProbe api) {
         String version = version(api);
-        boolean ready = api.get("/readyz").isPresent();
+        boolean ready = isReady(api);
         String health = ready ? OK : version.equals(NONE) ? api.noAnswer() : "not ready";
         return new ComponentHealth(
                 "kube-apiserver", ready, health, NONE, version, lines.apiserverUrl());
@@ -121,7 +121,9 @@ public final class HealthCheck {
         String url = "https://127.0.0.1:" + port;
         try (ApiProbe component = ApiProbe.selfSigned(url, limit)) {
             boolean answers = component.get("/healthz").isPresent();
-            boolean leads = Readiness.leads(api, name, identity);
+            Optional<String> lease = Readiness.lease(api, name);
+if (answers && lease.isEmpty() && !isReady(api)) { return unknown(name, url); }
+boolean leads = Readiness.holds(lease, identity);
             String health = !answers ? component.noAnswer() : leads ? OK : "waits for its lease";
             // It comes from the same jar as the API server.
             String version = answers ? version(api) : NONE;
@@ -131,8 +133,8 @@ public final class HealthCheck {
     }
 
     private ComponentHealth nodes(ApiProbe api) {
-        int ready = 0;
-        for (JsonNode node : json(api.get("/api/v1/nodes").orElse("{}")).path("items")) {
+        Optional<String> list = api.get("/api/v1/nodes"); if (list.isEmpty()) { return unknown(NODES, NONE); } int ready = 0;
+        for (JsonNode node : json(list.get()).path("items")) {
             ready += NodeStatus.ready(node) ? 1 : 0;
         }
         return new ComponentHealth(
@@ -158,7 +160,12 @@ public final class HealthCheck {
         return new ComponentHealth(worker.name(), ready, health, NONE, version, worker.host());
     }
 
-    private static String version(ApiProbe api) {
+    private static boolean isReady(ApiProbe api) { return api.get("/readyz").isPresent(); }
+
+/** For a component of which only the API server could tell, as when etcd has no quorum. */
+private static ComponentHealth unknown(String name, String address) { return new ComponentHealth(name, false, "unknown", NONE, NONE, address); }
+
+private static String version(ApiProbe api) {
         return json(api.get("/version").orElse("{}")).path("gitVersion").asString(NONE);
     }
 

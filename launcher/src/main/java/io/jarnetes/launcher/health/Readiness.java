@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.health;
 
+import java.util.Optional;
 import io.jarnetes.kubeclient.StoppedException;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
@@ -132,9 +133,12 @@ public final class Readiness {
     }
 
     /** Whether a component holds its lease. */
-    static boolean leads(ApiProbe api, String name, String identity) {
-        return api.get("/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/" + name)
-                .filter(lease -> lease.contains("\"holderIdentity\":\"" + identity + "\""))
+    static boolean leads(ApiProbe api, String name, String identity) { return holds(lease(api, name), identity); }
+
+static Optional<String> lease(ApiProbe api, String name) {
+        return api.get("/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/" + name); }
+
+static boolean holds(Optional<String> lease, String identity) { return lease.filter(text -> text.contains("\"holderIdentity\":\"" + identity + "\""))
                 .isPresent();
     }
 

@@ -53,10 +53,12 @@ public final class Terminal {
      * Whether text may be highlighted: only on a terminal, and only if the user hasn't disabled it.
      */
     public static boolean highlights(Invocation invocation) {
-        return invocation.out() == System.out
-                && invocation.env().getOrDefault("NO_COLOR", "").isEmpty()
+        return invocation.env().getOrDefault("NO_COLOR", "").isEmpty()
                 && !invocation.env().getOrDefault("TERM", "dumb").equals("dumb")
-                && System.console() != null
+                && isInteractive(invocation); }
+
+/** Whether a person reads the output, and not a pipe or a file. */
+public static boolean isInteractive(Invocation invocation) { return invocation.out() == System.out && System.console() != null
                 && System.console().isTerminal();
     }
 }
