@@ -84,7 +84,8 @@ services:
     ports:
       - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_3_PORT:-2381}:2379
 
-  # Builds the image if there is none, and says what to type when the lab is ready.
+  # Builds the image if there is none, and says what to type when the lab is ready. It also serves
+  # the console.
   guide:
     <<: *jarnetes
     build:
@@ -92,7 +93,13 @@ services:
       args: [JARNETES_BASE]
       network: ${JARNETES_BUILD_NETWORK:-}
     entrypoint: [/opt/lab/guide, "etcd-1:2379", "etcd-2:2379", "etcd-3:2379"]
+    labels: [io.jarnetes.console]
+    ports:
+      # The console; never on LAB_ADDRESS. Without CONSOLE_PORT, Docker chooses a free port.
+      - 127.0.0.1:${CONSOLE_PORT:-}:7380
     environment:
+      CONSOLE: ${CONSOLE:-on}
+      ETCDCTL_ENDPOINTS: http://etcd-1:2379,http://etcd-2:2379,http://etcd-3:2379
       NEXT: |
         etcdctl member list
         etcdctl endpoint status -w table
@@ -102,6 +109,8 @@ services:
     <<: *jarnetes
     profiles: [tools]
     entrypoint: /opt/lab/tools
+    # It prints the console's token.
+    logging: {driver: none}
     environment:
       ETCDCTL_ENDPOINTS: http://127.0.0.1:2379,http://127.0.0.1:2380,http://127.0.0.1:2381
     volumes:

@@ -118,7 +118,8 @@ services:
     ports:
       - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_3_PORT:-2381}:2379
 
-  # Builds the image if there is none, and says what to type when the lab is ready.
+  # Builds the image if there is none, and says what to type when the lab is ready. It also serves
+  # the console.
   guide:
     <<: *jarnetes
     build:
@@ -126,7 +127,20 @@ services:
       args: [JARNETES_BASE]
       network: ${JARNETES_BUILD_NETWORK:-}
     entrypoint: [/opt/lab/guide, "etcd-1:2379", "etcd-2:2379", "etcd-3:2379"]
+    labels: [io.jarnetes.console]
+    ports:
+      # The console; never on LAB_ADDRESS. Without CONSOLE_PORT, Docker chooses a free port.
+      - 127.0.0.1:${CONSOLE_PORT:-}:7380
+    depends_on:
+      certs: {condition: service_completed_successfully}
+    volumes:
+      - ${CERTS:-./certs}:/certs:ro
     environment:
+      CONSOLE: ${CONSOLE:-on}
+      ETCDCTL_ENDPOINTS: https://etcd-1:2379,https://etcd-2:2379,https://etcd-3:2379
+      ETCDCTL_CACERT: /certs/etcd/ca.crt
+      ETCDCTL_CERT: /certs/etcd/healthcheck-client.crt
+      ETCDCTL_KEY: /certs/etcd/healthcheck-client.key
       NEXT: |
         etcdctl endpoint health
         env | grep ETCDCTL
@@ -136,6 +150,8 @@ services:
     <<: *jarnetes
     profiles: [tools]
     entrypoint: /opt/lab/tools
+    # It prints the console's token.
+    logging: {driver: none}
     environment:
       ETCDCTL_ENDPOINTS: https://127.0.0.1:2379,https://127.0.0.1:2380,https://127.0.0.1:2381
       ETCDCTL_CACERT: /certs/etcd/ca.crt

@@ -9,12 +9,14 @@ services:
   jarnetes:
     <<: *jarnetes
     container_name: jarnetes
+    labels: [io.jarnetes.console]
     command:
       - up
       - --bind-address=0.0.0.0
       - --san=${SAN:-}
       - --apiserver-port=${APISERVER_PORT:-6443}
       - --etcd-client-ports=${ETCD_1_PORT:-2379},${ETCD_2_PORT:-22379},${ETCD_3_PORT:-32379}
+      - --console=${CONSOLE:-on}
       - --data-dir=/data/jarnetes-data
     environment:
       JARNETES_LAB: "true"
@@ -29,6 +31,8 @@ services:
       - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_1_PORT:-2379}:${ETCD_1_PORT:-2379}
       - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_2_PORT:-22379}:${ETCD_2_PORT:-22379}
       - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_3_PORT:-32379}:${ETCD_3_PORT:-32379}
+      # The console; never on LAB_ADDRESS. Without CONSOLE_PORT, Docker chooses a free port.
+      - 127.0.0.1:${CONSOLE_PORT:-}:7380
 
   # Builds the image if there is none, and says what to type when the lab is ready.
   guide:
@@ -53,12 +57,15 @@ services:
     <<: *jarnetes
     profiles: [tools]
     entrypoint: /opt/lab/tools
+    # It prints the console's token.
+    logging: {driver: none}
     environment:
       FORWARD: >-
         ${APISERVER_PORT:-6443}=jarnetes:${APISERVER_PORT:-6443}
         ${ETCD_1_PORT:-2379}=jarnetes:${ETCD_1_PORT:-2379}
         ${ETCD_2_PORT:-22379}=jarnetes:${ETCD_2_PORT:-22379}
         ${ETCD_3_PORT:-32379}=jarnetes:${ETCD_3_PORT:-32379}
+      CONSOLE_TOKEN_FILE: /data/jarnetes-data/console.token
       KUBECONFIG: /data/jarnetes-data/pki/admin.kubeconfig
       ETCDCTL_ENDPOINTS: https://127.0.0.1:${ETCD_1_PORT:-2379},https://127.0.0.1:${ETCD_2_PORT:-22379},https://127.0.0.1:${ETCD_3_PORT:-32379}
       ETCDCTL_CACERT: /data/jarnetes-data/pki/etcd/ca.crt

@@ -117,6 +117,8 @@ services:
     <<: *jarnetes
     profiles: [tools]
     entrypoint: /opt/lab/tools
+    # It prints the console's token.
+    logging: {driver: none}
     environment:
       FORWARD: >-
         ${APISERVER_PORT:-6443}=control-plane:${APISERVER_PORT:-6443}

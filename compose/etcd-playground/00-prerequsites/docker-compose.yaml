@@ -33,7 +33,8 @@ services:
     ports:
       - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_0_PORT:-2379}:2379
 
-  # Builds the image if there is none, and says what to type when the lab is ready.
+  # Builds the image if there is none, and says what to type when the lab is ready. It also serves
+  # the console.
   guide:
     <<: *jarnetes
     build:
@@ -41,7 +42,13 @@ services:
       args: [JARNETES_BASE]
       network: ${JARNETES_BUILD_NETWORK:-}
     entrypoint: [/opt/lab/guide, "etcd-1:2379"]
+    labels: [io.jarnetes.console]
+    ports:
+      # The console; never on LAB_ADDRESS. Without CONSOLE_PORT, Docker chooses a free port.
+      - 127.0.0.1:${CONSOLE_PORT:-}:7380
     environment:
+      CONSOLE: ${CONSOLE:-on}
+      ETCDCTL_ENDPOINTS: http://etcd-1:2379
       NEXT: |
         etcdctl put foo "Hello World"
         etcdctl get foo
@@ -51,6 +58,8 @@ services:
     <<: *jarnetes
     profiles: [tools]
     entrypoint: /opt/lab/tools
+    # It prints the console's token.
+    logging: {driver: none}
     environment:
       ETCDCTL_ENDPOINTS: http://127.0.0.1:2379
     volumes:

@@ -67,6 +67,8 @@ services:
     <<: *jarnetes
     profiles: [tools]
     entrypoint: /opt/lab/tools
+    # It prints the console's token.
+    logging: {driver: none}
     environment:
       ETCDCTL_ENDPOINTS: http://127.0.0.1:2379,http://127.0.0.1:2380,http://127.0.0.1:2381
       KUBECONFIG: /certs/admin.kubeconfig
