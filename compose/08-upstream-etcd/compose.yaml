@@ -39,7 +39,8 @@ services:
     volumes:
       - etcd3:/etcd_data
 
-  # Builds the image if there is none, and says what to type when the lab is ready.
+  # Builds the image if there is none, and says what to type when the lab is ready. It also serves
+  # the console.
   guide:
     <<: *jarnetes
     build:
@@ -47,7 +48,13 @@ services:
       args: [JARNETES_BASE]
       network: ${JARNETES_BUILD_NETWORK:-}
     entrypoint: [/opt/lab/guide, "etcd-1:2379", "etcd-2:2379", "etcd-3:2379"]
+    labels: [io.jarnetes.console]
+    ports:
+      # The console; never on LAB_ADDRESS. Without CONSOLE_PORT, Docker chooses a free port.
+      - 127.0.0.1:${CONSOLE_PORT:-}:7380
     environment:
+      CONSOLE: ${CONSOLE:-on}
+      ETCDCTL_ENDPOINTS: http://etcd-1:2379,http://etcd-2:2379,http://etcd-3:2379
       NEXT: |
         etcdctl endpoint status -w table
 

@@ -37,6 +37,7 @@ services:
       args: [JARNETES_BASE, JARNETES_WORKER_PROGRAMS]
       network: ${JARNETES_BUILD_NETWORK:-}
     command: routes
+    labels: [io.jarnetes.console]
     cap_add: [NET_ADMIN]
     networks:
       default:
@@ -48,6 +49,8 @@ services:
       - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_1_PORT:-2379}:${ETCD_1_PORT:-2379}
       - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_2_PORT:-22379}:${ETCD_2_PORT:-22379}
       - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_3_PORT:-32379}:${ETCD_3_PORT:-32379}
+      # The console; never on LAB_ADDRESS. Without CONSOLE_PORT, Docker chooses a free port.
+      - 127.0.0.1:${CONSOLE_PORT:-}:7380
 
   control-plane:
     <<: *jarnetes
@@ -63,9 +66,11 @@ services:
       - --san=${SAN:-}
       - --apiserver-port=${APISERVER_PORT:-6443}
       - --etcd-client-ports=${ETCD_1_PORT:-2379},${ETCD_2_PORT:-22379},${ETCD_3_PORT:-32379}
+      - --console=${CONSOLE:-on}
       - --data-dir=/data/jarnetes-data
     environment:
       JARNETES_LAB: "true"
+      JARNETES_CONTAINER: ${COMPOSE_PROJECT_NAME}-control-plane-1
     volumes:
       - ./jarnetes-data:/data/jarnetes-data
       - data:/volume
@@ -127,6 +132,7 @@ services:
         ${ETCD_3_PORT:-32379}=control-plane:${ETCD_3_PORT:-32379}
         ${NODE_PORT:-30080}=worker-1:30080
       JARNETES_CLUSTER: ${COMPOSE_PROJECT_NAME}
+      CONSOLE_TOKEN_FILE: /lab/jarnetes-data/console.token
       KUBECONFIG: /lab/jarnetes-data/pki/admin.kubeconfig
       ETCDCTL_ENDPOINTS: https://127.0.0.1:${ETCD_1_PORT:-2379},https://127.0.0.1:${ETCD_2_PORT:-22379},https://127.0.0.1:${ETCD_3_PORT:-32379}
       ETCDCTL_CACERT: /lab/jarnetes-data/pki/etcd/ca.crt

@@ -4,7 +4,7 @@ package io.jarnetes.console.lessons;
 enum Reason {
     SNAPSHOT(
             "This console shows a snapshot file; a check needs a running cluster.",
-            "這個主控台顯示的是快照檔；檢查需要執行中的叢集。"),
+            "這個主控台顯示的是快照檔；檢查需要執行中的 cluster。"),
     NO_ANSWER("etcd can't be read: %s.", "無法讀取 etcd：%s。"),
     MISSING("The key %s doesn't exist.", "key %s 不存在。"),
     STILL_THERE("The key %s still exists.", "key %s 仍然存在。"),
@@ -22,14 +22,14 @@ enum Reason {
     TOO_LARGE(
             "The database's file has %s bytes, and should have fewer than %s.",
             "資料庫檔案有 %s 位元組，應該少於 %s。"),
-    OTHER_MEMBERS("The number of members is %s, not %s.", "叢集有 %s 個成員，而不是 %s 個。"),
-    NO_MEMBER("The cluster has no member %s.", "叢集中沒有成員 %s。"),
-    STILL_MEMBER("The old %s is still a member.", "舊的 %s 仍然是成員。"),
+    OTHER_MEMBERS("The number of members is %s, not %s.", "cluster 有 %s 個 member，而不是 %s 個。"),
+    NO_MEMBER("The cluster has no member %s.", "cluster 中沒有 member %s。"),
+    STILL_MEMBER("The old %s is still a member.", "舊的 %s 仍然是 member。"),
     DOWN("%s doesn't answer.", "%s 沒有回應。"),
     LEADERLESS("%s has no leader.", "%s 沒有 leader。"),
     UP("%s still answers, and has a leader.", "%s 仍有回應，而且有 leader。"),
     NOT_LEADER("%s isn't the leader.", "%s 不是 leader。"),
-    NO_ALARM("No member has raised the alarm %s.", "沒有成員發出 %s 警報。"),
+    NO_ALARM("No member has raised the alarm %s.", "沒有 member 發出 %s 警報。"),
     ALARM("The alarm %s is still raised.", "%s 警報尚未解除。"),
     AUTH_OFF("Authentication isn't enabled.", "驗證尚未啟用。"),
     AUTH_ON("Authentication is still enabled.", "驗證仍然是啟用的。");

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.console;
 
+import io.jarnetes.console.TokenFile;
 import java.util.List;
 import java.util.Map;
 import java.util.ArrayDeque;
@@ -34,9 +35,9 @@ import java.nio.file.StandardOpenOption;
 /** The console of {@code up}, and the port for the commands that its buttons show. */
 public final class UpConsole {
 /** It stays when {@code up} ends, so that the next start has the same token and open tabs go on. */
-private static final String ADDRESS_FILE = "console.url";
+private static final String TOKEN_FILE = "console.token";
 
-private static final Pattern TOKEN = Pattern.compile("token=([0-9a-f]{32})$");
+private static final String ADDRESS_FILE = "console.url";
 
 private final ConsoleFlags.Choice choice;
 private final boolean inLab;
@@ -60,12 +61,12 @@ try {
 Log log = openLog(dir);
 opened.push(new FaultPort(faults, dir, log));
 Path file = dir.resolve(ADDRESS_FILE);
-if (choice.mode() == ConsoleFlags.Mode.OFF) { Files.deleteIfExists(file); return; }
-Console started = listen(dir, token(file), faults, log);
+if (choice.mode() == ConsoleFlags.Mode.OFF) { Files.deleteIfExists(file); Files.deleteIfExists(dir.resolve(TOKEN_FILE)); return; }
+Console started = listen(dir,  faults, log);
 opened.push(started);
 PrivateFile.write(file, started.address() + "\n");
 console = started;
-} catch (IOException e) {
+} catch (IOException | IllegalArgumentException e) {
 if (choice.insists()) { throw new UserException("--console-port %d: %s".formatted(choice.port(), Sentence.of(e)), e); }
 progress.notice("going on without the console: " + Sentence.of(e));
 }
@@ -78,17 +79,14 @@ opened.push(out);
 return new KlogLog(out, false, 0, "console.go:1");
 }
 
-private static String token(Path file) throws IOException {
-Matcher kept = TOKEN.matcher(Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "");
-return kept.find() ? kept.group(1) : Console.newToken();
-}
 
-private Console listen(Path dir, String token, Probe probe, Log log) throws IOException {
+
+private Console listen(Path dir, Probe probe, Log log) throws IOException { Path file = dir.resolve(TOKEN_FILE); String token = TokenFile.readOrCreate(file);
 try { return start(dir, config(choice.port(), token, log), probe); }
 catch (IOException e) {
 if (choice.insists()) { throw e; }
 // Open tabs may have sent their login to whoever has the usual port now.
-return start(dir, config(0, Console.newToken(), log), probe);
+Files.delete(file); return start(dir, config(0, TokenFile.readOrCreate(file), log), probe);
 }
 }
 

@@ -42,7 +42,8 @@ class LabFilesTest {
                 .isEqualTo(Files.readString(LABS.resolve(lab + "/compose.yaml")));
     }
 
-    @Test
+    /** No variable opens the console's port to other machines. */
+@Test
     void portsArePublishedOnLoopback() throws IOException {
         List<String> published = new ArrayList<>();
         for (Path file : composeFiles()) {
@@ -57,7 +58,7 @@ class LabFilesTest {
         }
         assertThat(published)
                 .hasSizeGreaterThan(20)
-                .allMatch(line -> line.startsWith("- ${LAB_ADDRESS:-127.0.0.1}:"));
+                .allMatch(line -> line.startsWith(line.endsWith(":7380") ? "- 127.0.0.1:" : "- ${LAB_ADDRESS:-127.0.0.1}:"));
     }
 
     /** An interactive zsh takes {@code #} and the words after it for arguments. */
