@@ -1,6 +1,5 @@
 package io.jarnetes.launcher;
 
-import io.jarnetes.launcher.console.UpConsole;
 import io.jarnetes.apiserver.server.KubeApiserver;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
@@ -8,6 +7,7 @@ import io.jarnetes.launcher.components.CommandLines;
 import io.jarnetes.launcher.components.Component;
 import io.jarnetes.launcher.components.Components;
 import io.jarnetes.launcher.components.EtcdMembers;
+import io.jarnetes.launcher.console.UpConsole;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.StatusFile;
@@ -66,7 +66,8 @@ public final class ControlPlane implements AutoCloseable {
     private final EtcdMembers members = new EtcdMembers();
     private final ServerTime time = new ServerTime();
     private final Components components;
-    private @Nullable Snapshots snapshots; private @Nullable UpConsole console;
+    private @Nullable Snapshots snapshots;
+    private @Nullable UpConsole console;
 
     private ControlPlane(
             DataDirectory directory,
@@ -97,12 +98,17 @@ public final class ControlPlane implements AutoCloseable {
 
     /** Starts everything, but returns early, without being ready, once {@code stop} completes. */
     static ControlPlane start(
-            UpOptions options, boolean inLab, @Nullable UpConsole console, Progress progress, CompletableFuture<Void> stop) {
+            UpOptions options,
+            boolean inLab,
+            @Nullable UpConsole console,
+            Progress progress,
+            CompletableFuture<Void> stop) {
         refuseWindows();
         DataDirectory directory = DataDirectory.open(options.dataDir());
         try {
             ControlPlane cluster = prepare(directory, options, inLab, progress);
-            cluster.console = console; try {
+            cluster.console = console;
+            try {
                 cluster.run(stop);
             } catch (RuntimeException | Error e) {
                 cluster.stopAll();
@@ -158,7 +164,8 @@ public final class ControlPlane implements AutoCloseable {
 
     private Component launch(CommandLines.Line line) {
         Map<String, Supplier<Program>> programs = Programs.all();
-        programs.put("etcd", () -> members.program(line.component())); programs.put("kube-apiserver", () -> new KubeApiserver(members.tap()));
+        programs.put("etcd", () -> members.program(line.component()));
+        programs.put("kube-apiserver", () -> new KubeApiserver(members.tap()));
         Supplier<Program> program = programs.get(line.program());
         if (program == null) {
             throw new IllegalStateException("no program " + line.program());
@@ -187,7 +194,10 @@ public final class ControlPlane implements AutoCloseable {
         if (awaitReady(stop)) {
             components.ready();
             credentials.remoteAccess().ifPresent(progress::notice);
-            if (console != null) { console.open(directory.path(), members, components, progress); } directory.ready(EnvFile.text(this));
+            if (console != null) {
+                console.open(directory.path(), members, components, progress);
+            }
+            directory.ready(EnvFile.text(this));
             // A temporary control plane makes the key only when its kubeconfig is asked for, so
             // that it doesn't take CPU time from the first test.
             if (!options.temporary()) {
@@ -359,9 +369,12 @@ public final class ControlPlane implements AutoCloseable {
         directory.close();
     }
 
-    private void stopAll() { if (console != null) { console.close(progress); }
-// The other components give up their leases as they stop, for which they need etcd.
-members.liftFaults();
+    private void stopAll() {
+        if (console != null) {
+            console.close(progress);
+        }
+        // The other components give up their leases as they stop, for which they need etcd.
+        members.liftFaults();
         synchronized (this) {
             if (snapshots != null) {
                 snapshots.close();

@@ -1,6 +1,5 @@
 package io.jarnetes.launcher;
 
-import io.jarnetes.launcher.faults.MemberCommand;
 import io.jarnetes.base.Program;
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
 import io.jarnetes.etcd.extras.EtcdExtras;
@@ -13,6 +12,7 @@ import io.jarnetes.launcher.commands.PkiCommand;
 import io.jarnetes.launcher.commands.StatusCommand;
 import io.jarnetes.launcher.commands.StopCommand;
 import io.jarnetes.launcher.commands.VersionCommand;
+import io.jarnetes.launcher.faults.MemberCommand;
 import io.jarnetes.launcher.registry.ConsoleCommand;
 import io.jarnetes.launcher.registry.RegistryCommand;
 import io.jarnetes.launcher.workers.WorkerSupport;
@@ -32,7 +32,8 @@ final class Programs {
         commands.put("status", StatusCommand::new);
         commands.put("env", EnvCommand::new);
         commands.put("logs", LogsCommand::new);
-        commands.put("stop", StopCommand::new); commands.put("member", MemberCommand::new);
+        commands.put("stop", StopCommand::new);
+        commands.put("member", MemberCommand::new);
         commands.put("registry", RegistryCommand::new);
         commands.put("console", ConsoleCommand::new);
         commands.put("pki", PkiCommand::new);

@@ -14,7 +14,7 @@ final class ReadyText {
 
     /**
      * @param dir the data directory, absolute
- * @param console a whole line, or nothing
+     * @param console a whole line, or nothing
      * @param highlighted whether to print the commands in bold
      */
     static String of(Path dir, String console, boolean highlighted) {
@@ -33,7 +33,8 @@ final class ReadyText {
         return text.replace("<", highlighted ? BOLD : "")
                 .replace(">", highlighted ? PLAIN : "")
                 .formatted(
-                        quoted(DataDirectory.envFile(dir)), console,
+                        quoted(DataDirectory.envFile(dir)),
+                        console,
                         quoted(DataDirectory.logs(dir)),
                         quoted(dir));
     }

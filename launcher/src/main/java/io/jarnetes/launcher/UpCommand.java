@@ -1,13 +1,13 @@
 package io.jarnetes.launcher;
 
-import io.jarnetes.launcher.console.UpConsole;
-import io.jarnetes.launcher.console.ConsoleFlags;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.ServiceManager;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.launcher.commands.CommandName;
 import io.jarnetes.launcher.commands.OwnCommand;
 import io.jarnetes.launcher.commands.OwnFlags;
+import io.jarnetes.launcher.console.ConsoleFlags;
+import io.jarnetes.launcher.console.UpConsole;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.Remembered;
@@ -83,7 +83,8 @@ final class UpCommand extends OwnCommand {
                     false,
                     "Use any free ports instead of the usual ones, so that several control planes"
                             + " can run at once.");
-    private final ConsoleFlags consoleFlags = new ConsoleFlags(flags); private final Flag<Boolean> insecureEtcd =
+    private final ConsoleFlags consoleFlags = new ConsoleFlags(flags);
+    private final Flag<Boolean> insecureEtcd =
             flags.bool("insecure-etcd", false, "Plain HTTP for etcd, without certificates.");
     private final Flag<String> mediaType =
             flags.string(
@@ -124,7 +125,9 @@ final class UpCommand extends OwnCommand {
         Path dir = OwnFlags.directory(dataDir);
         Remembered remembered = Remembered.read(dir);
         boolean inLab = LabContainer.isIndicatedBy(invocation.env());
-        UpConsole console = consoleFlags.console(temporary.get(), ephemeral.get(), inLab, invocation.env()); if (printCommands.get()) {
+        UpConsole console =
+                consoleFlags.console(temporary.get(), ephemeral.get(), inLab, invocation.env());
+        if (printCommands.get()) {
             // For a running control plane, prints the commands that match how it was started.
             boolean runs = DirectoryLock.isHeld(dir);
             UpOptions options =
@@ -161,11 +164,19 @@ final class UpCommand extends OwnCommand {
      * @param owner the owner of a temporary control plane; null for any other
      */
     private static int up(
-            UpOptions options, boolean inLab, @Nullable UpConsole console, Invocation invocation, @Nullable Owner owner) {
+            UpOptions options,
+            boolean inLab,
+            @Nullable UpConsole console,
+            Invocation invocation,
+            @Nullable Owner owner) {
         PrintStream out = invocation.out();
         try (ControlPlane cluster =
                 ControlPlane.start(
-                        options, inLab, console, new StartLog(out, System::nanoTime), invocation.stop())) {
+                        options,
+                        inLab,
+                        console,
+                        new StartLog(out, System::nanoTime),
+                        invocation.stop())) {
             if (!invocation.stop().isDone()) {
                 long started = ManagementFactory.getRuntimeMXBean().getStartTime();
                 double seconds = (System.currentTimeMillis() - started) / 1000.0;
@@ -173,7 +184,14 @@ final class UpCommand extends OwnCommand {
                 // A container's paths would be wrong on the host; the lab's guide prints the right
                 // ones.
                 if (!inLab) {
-                    String address = console == null ? "" : console.line(options.dataDir(), Terminal.isInteractive(invocation)); out.print(ReadyText.of(options.dataDir(), address, Terminal.highlights(invocation)));
+                    String address =
+                            console == null
+                                    ? ""
+                                    : console.line(
+                                            options.dataDir(), Terminal.isInteractive(invocation));
+                    out.print(
+                            ReadyText.of(
+                                    options.dataDir(), address, Terminal.highlights(invocation)));
                 }
                 out.flush();
                 notifyServiceManager(invocation);

@@ -61,14 +61,14 @@ class StartLogTest {
 
     @Test
     void theNextStepsWorkFromAnyFolder() {
-        assertThat(ReadyText.of(Path.of("/my data"), false))
+        assertThat(ReadyText.of(Path.of("/my data"), "", false))
                 .contains(
                         "\n  . '/my data/jarnetes.env'\n",
                         "\n  kubectl get nodes\n",
                         "Logs:        '/my data/logs'\n",
                         "rm -r '/my data'\n")
                 .doesNotContain("\u001b", "<", ">");
-        assertThat(ReadyText.of(Path.of("/d"), true))
+        assertThat(ReadyText.of(Path.of("/d"), "", true))
                 .contains("\n  \u001b[1m. /d/jarnetes.env\u001b[0m\n");
     }
 }

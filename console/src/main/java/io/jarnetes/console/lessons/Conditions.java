@@ -63,6 +63,11 @@ final class Conditions implements AutoCloseable {
                     require(reader().value(subject, 0).isEmpty(), Reason.STILL_THERE, subject);
             case "value" -> value(subject, String.join(" ", rest));
             case "field" -> field(subject, rest.getFirst(), rest.get(1));
+            case "newer" ->
+                    require(
+                            created(subject).compareTo(created(rest.getFirst())) > 0,
+                            Reason.NOT_REPLACED,
+                            subject);
             case "count" -> count(subject, Long.parseLong(rest.getFirst()));
             case "revision" -> revision(Long.parseLong(subject));
             case "compacted" ->
@@ -117,6 +122,10 @@ final class Conditions implements AutoCloseable {
         }
         String found = node.isValueNode() ? node.asString() : "";
         require(found.equals(wanted), Reason.OTHER_FIELD, key, path, shown(found), wanted);
+    }
+
+    private String created(String key) {
+        return object(key, stored(key)).at("/metadata/creationTimestamp").stringValue("");
     }
 
     private JsonNode object(String key, byte[] value) {

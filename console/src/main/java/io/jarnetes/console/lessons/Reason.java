@@ -10,6 +10,7 @@ enum Reason {
     STILL_THERE("The key %s still exists.", "key %s 仍然存在。"),
     OTHER_VALUE("The key %s has the value \"%s\", not \"%s\".", "key %s 的值是「%s」，而不是「%s」。"),
     OTHER_FIELD("In %s, %s is \"%s\", not \"%s\".", "在 %s 中，%s 是「%s」，而不是「%s」。"),
+    NOT_REPLACED("%s is still the old object.", "%s 仍然是原來的物件。"),
     NOT_AN_OBJECT(
             "The key %s holds no object that this console can read.", "key %s 的內容不是這個主控台能讀取的物件。"),
     OTHER_COUNT(

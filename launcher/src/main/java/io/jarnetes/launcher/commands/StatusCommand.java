@@ -1,10 +1,10 @@
 package io.jarnetes.launcher.commands;
 
-import io.jarnetes.launcher.directory.FaultFile;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
+import io.jarnetes.launcher.directory.FaultFile;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.StatusFile;
 import io.jarnetes.launcher.health.ComponentHealth;
@@ -42,7 +42,10 @@ public final class StatusCommand extends OwnCommand {
         }
         List<ComponentHealth> components = HealthCheck.of(dir, Remembered.read(dir)).all();
         StatusTable table = new StatusTable(components, StatusFile.read(dir), Instant.now());
-        FaultFile.read(dir).forEach(table::fault); invocation.out().print(CommandName.of(invocation.env()).in(table.text(Terminal.width(invocation))));
+        FaultFile.read(dir).forEach(table::fault);
+        invocation
+                .out()
+                .print(CommandName.of(invocation.env()).in(table.text(Terminal.width(invocation))));
         return table.healthy() ? 0 : 1;
     }
 }

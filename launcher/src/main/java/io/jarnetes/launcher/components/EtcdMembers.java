@@ -1,16 +1,16 @@
 package io.jarnetes.launcher.components;
 
+import io.jarnetes.base.Invocation;
+import io.jarnetes.base.Program;
+import io.jarnetes.base.probe.Tap;
+import io.jarnetes.etcd.extras.EtcdExtras;
+import io.jarnetes.etcd.server.net.EtcdRuntime;
+import io.jarnetes.etcd.server.probe.MemberProbe;
+import io.jarnetes.etcd.server.program.EtcdProgram;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import io.jarnetes.base.probe.Tap;
-import io.jarnetes.etcd.server.probe.MemberProbe;
-import io.jarnetes.base.Invocation;
-import io.jarnetes.base.Program;
-import io.jarnetes.etcd.extras.EtcdExtras;
-import io.jarnetes.etcd.server.net.EtcdRuntime;
-import io.jarnetes.etcd.server.program.EtcdProgram;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,29 +21,45 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdMembers implements AutoCloseable {
     private static final int LOOP_THREADS = 2;
 
-    private final Tap tap = new Tap(); private final Map<String, MemberProbe> probes = new ConcurrentHashMap<>(); private @Nullable EtcdRuntime runtime;
+    private final Tap tap = new Tap();
+    private final Map<String, MemberProbe> probes = new ConcurrentHashMap<>();
+    private @Nullable EtcdRuntime runtime;
 
     /** Where the members, and the API server, report their events. */
-public Tap tap() { return tap; }
-
-/** Empty unless this component is a member. */
-public Optional<MemberProbe> probe(String name) { return Optional.ofNullable(probes.get(name)); }
-
-/** Ends all pauses, cuts and delays. */
-public void liftFaults() { for (MemberProbe probe : probes.values()) { probe.cut(false); probe.delay(Duration.ZERO); probe.unpause(); } }
-
-/** The program for the next run of a member. */
-public Program program(String name) {
-MemberProbe probe = probes.computeIfAbsent(name, _ -> new MemberProbe(name, tap));
-probe.starting();
-return new Program() { @Override
-    public String name() {
-        return "etcd";
+    public Tap tap() {
+        return tap;
     }
 
-    @Override
-    public int run(Invocation invocation) throws Exception {
-        return new EtcdProgram(runtime().probedBy(probe), new EtcdExtras()).run(invocation); } }; }
+    /** Empty unless this component is a member. */
+    public Optional<MemberProbe> probe(String name) {
+        return Optional.ofNullable(probes.get(name));
+    }
+
+    /** Ends all pauses, cuts and delays. */
+    public void liftFaults() {
+        for (MemberProbe probe : probes.values()) {
+            probe.cut(false);
+            probe.delay(Duration.ZERO);
+            probe.unpause();
+        }
+    }
+
+    /** The program for the next run of a member. */
+    public Program program(String name) {
+        MemberProbe probe = probes.computeIfAbsent(name, _ -> new MemberProbe(name, tap));
+        probe.starting();
+        return new Program() {
+            @Override
+            public String name() {
+                return "etcd";
+            }
+
+            @Override
+            public int run(Invocation invocation) throws Exception {
+                return new EtcdProgram(runtime().probedBy(probe), new EtcdExtras()).run(invocation);
+            }
+        };
+    }
 
     /** The first member creates it, so that the other components don't wait for Netty to load. */
     private synchronized EtcdRuntime runtime() {

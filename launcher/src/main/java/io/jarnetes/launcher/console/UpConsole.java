@@ -1,123 +1,148 @@
 package io.jarnetes.launcher.console;
 
-import io.jarnetes.console.TokenFile;
-import java.util.List;
-import java.util.Map;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.nio.charset.StandardCharsets;
-import java.net.InetSocketAddress;
-import org.jspecify.annotations.Nullable;
-import io.jarnetes.base.probe.Probe;
-import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.launcher.text.Sentence;
-import io.jarnetes.launcher.directory.DataDirectory;
-import io.jarnetes.launcher.directory.PrivateFile;
-import io.jarnetes.launcher.components.Components;
-import io.jarnetes.launcher.components.EtcdMembers;
-import io.jarnetes.launcher.commands.CommandName;
-import io.jarnetes.launcher.Progress;
-import io.jarnetes.launcher.faults.MemberFaults;
-import io.jarnetes.launcher.faults.FaultPort;
-import io.jarnetes.launcher.registry.UpFeatures;
-import io.jarnetes.base.log.Log;
 import io.jarnetes.base.log.KlogLog;
-import io.jarnetes.text.Shell;
+import io.jarnetes.base.log.Log;
+import io.jarnetes.base.probe.Probe;
 import io.jarnetes.console.Console;
 import io.jarnetes.console.ConsoleConfig;
+import io.jarnetes.console.TokenFile;
+import io.jarnetes.launcher.Progress;
+import io.jarnetes.launcher.commands.CommandName;
+import io.jarnetes.launcher.components.Components;
+import io.jarnetes.launcher.components.EtcdMembers;
+import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.directory.PrivateFile;
+import io.jarnetes.launcher.faults.FaultPort;
+import io.jarnetes.launcher.faults.MemberFaults;
+import io.jarnetes.launcher.registry.UpFeatures;
+import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.text.Shell;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
 /** The console of {@code up}, and the port for the commands that its buttons show. */
 public final class UpConsole {
-/** It stays when {@code up} ends, so that the next start has the same token and open tabs go on. */
-private static final String TOKEN_FILE = "console.token";
+    /**
+     * It stays when {@code up} ends, so that the next start has the same token and open tabs go on.
+     */
+    private static final String TOKEN_FILE = "console.token";
 
-private static final String ADDRESS_FILE = "console.url";
+    private static final String ADDRESS_FILE = "console.url";
 
-private final ConsoleFlags.Choice choice;
-private final boolean inLab;
-private final String program;
-private final String container;
-private final Deque<AutoCloseable> opened = new ArrayDeque<>();
-private @Nullable Console console;
+    private final ConsoleFlags.Choice choice;
+    private final boolean inLab;
+    private final String program;
+    private final String container;
+    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    private @Nullable Console console;
 
-UpConsole(ConsoleFlags.Choice choice, boolean inLab, Map<String, String> env) {
-this.choice = choice;
-this.inLab = inLab;
-program = inLab ? "jarnetes" : CommandName.of(env).text();
-container = env.getOrDefault("JARNETES_CONTAINER", "jarnetes");
-}
+    UpConsole(ConsoleFlags.Choice choice, boolean inLab, Map<String, String> env) {
+        this.choice = choice;
+        this.inLab = inLab;
+        program = inLab ? "jarnetes" : CommandName.of(env).text();
+        container = env.getOrDefault("JARNETES_CONTAINER", "jarnetes");
+    }
 
-/** A failure ends the start only if the user has asked for a port. */
-public void open(Path dir, EtcdMembers members, Components components, Progress progress) {
-String caller = inLab ? "docker exec " + Shell.quoted(container) + " jarnetes" : program;
-MemberFaults faults = new MemberFaults(members, components, dir, caller);
-try {
-Log log = openLog(dir);
-opened.push(new FaultPort(faults, dir, log));
-Path file = dir.resolve(ADDRESS_FILE);
-if (choice.mode() == ConsoleFlags.Mode.OFF) { Files.deleteIfExists(file); Files.deleteIfExists(dir.resolve(TOKEN_FILE)); return; }
-Console started = listen(dir,  faults, log);
-opened.push(started);
-PrivateFile.write(file, started.address() + "\n");
-console = started;
-} catch (IOException | IllegalArgumentException e) {
-if (choice.insists()) { throw new UserException("--console-port %d: %s".formatted(choice.port(), Sentence.of(e)), e); }
-progress.notice("going on without the console: " + Sentence.of(e));
-}
-}
+    /** A failure ends the start only if the user has asked for a port. */
+    public void open(Path dir, EtcdMembers members, Components components, Progress progress) {
+        String caller = inLab ? "docker exec " + Shell.quoted(container) + " jarnetes" : program;
+        MemberFaults faults = new MemberFaults(members, components, dir, caller);
+        try {
+            Log log = openLog(dir);
+            opened.push(new FaultPort(faults, dir, log));
+            Path file = dir.resolve(ADDRESS_FILE);
+            if (choice.mode() == ConsoleFlags.Mode.OFF) {
+                Files.deleteIfExists(file);
+                Files.deleteIfExists(dir.resolve(TOKEN_FILE));
+                return;
+            }
+            Console started = listen(dir, faults, log);
+            opened.push(started);
+            PrivateFile.write(file, started.address() + "\n");
+            console = started;
+        } catch (IOException | IllegalArgumentException e) {
+            if (choice.insists()) {
+                throw new UserException(
+                        "--console-port %d: %s".formatted(choice.port(), Sentence.of(e)), e);
+            }
+            progress.notice("going on without the console: " + Sentence.of(e));
+        }
+    }
 
-private Log openLog(Path dir) throws IOException {
-Path file = DataDirectory.logs(dir).resolve("console.log");
-PrintStream out = new PrintStream(Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND), true, StandardCharsets.UTF_8);
-opened.push(out);
-return new KlogLog(out, false, 0, "console.go:1");
-}
+    private Log openLog(Path dir) throws IOException {
+        Path file = DataDirectory.logs(dir).resolve("console.log");
+        PrintStream out =
+                new PrintStream(
+                        Files.newOutputStream(
+                                file, StandardOpenOption.CREATE, StandardOpenOption.APPEND),
+                        true,
+                        StandardCharsets.UTF_8);
+        opened.push(out);
+        return new KlogLog(out, false, 0, "console.go:1");
+    }
 
+    private Console listen(Path dir, Probe probe, Log log) throws IOException {
+        Path file = dir.resolve(TOKEN_FILE);
+        String token = TokenFile.readOrCreate(file);
+        try {
+            return start(dir, config(choice.port(), token, log), probe);
+        } catch (IOException e) {
+            if (choice.insists()) {
+                throw e;
+            }
+            // Open tabs may have sent their login to whoever has the usual port now.
+            Files.delete(file);
+            return start(dir, config(0, TokenFile.readOrCreate(file), log), probe);
+        }
+    }
 
+    private ConsoleConfig config(int port, String token, Log log) {
+        // A published port doesn't reach the container's loopback.
+        InetSocketAddress address = new InetSocketAddress(inLab ? "0.0.0.0" : "127.0.0.1", port);
+        return new ConsoleConfig(
+                address, token, choice.mode() == ConsoleFlags.Mode.READ_ONLY, program, log);
+    }
 
-private Console listen(Path dir, Probe probe, Log log) throws IOException { Path file = dir.resolve(TOKEN_FILE); String token = TokenFile.readOrCreate(file);
-try { return start(dir, config(choice.port(), token, log), probe); }
-catch (IOException e) {
-if (choice.insists()) { throw e; }
-// Open tabs may have sent their login to whoever has the usual port now.
-Files.delete(file); return start(dir, config(0, TokenFile.readOrCreate(file), log), probe);
-}
-}
+    private Console start(Path dir, ConsoleConfig config, Probe probe) throws IOException {
+        // In a lab, etcdctl's variables lead to the cluster, and our path would be wrong.
+        List<String> registryFlags = inLab ? List.of() : List.of("--data-dir", dir.toString());
+        return Console.start(config, () -> UpFeatures.of(dir, registryFlags, probe, config));
+    }
 
-private ConsoleConfig config(int port, String token, Log log) {
-// A published port doesn't reach the container's loopback.
-InetSocketAddress address = new InetSocketAddress(inLab ? "0.0.0.0" : "127.0.0.1", port);
-return new ConsoleConfig(address, token, choice.mode() == ConsoleFlags.Mode.READ_ONLY, program, log);
-}
+    /**
+     * The line for the end of the start; empty without a console.
+     *
+     * @param terminal any other output may end up in a log, so it doesn't get the token
+     */
+    public String line(Path dir, boolean terminal) {
+        if (console == null) {
+            return "";
+        }
+        String file = Shell.quoted(dir.resolve(ADDRESS_FILE).toString());
+        String hint =
+                "http://127.0.0.1:%d; open the address with its token: cat %s"
+                        .formatted(console.port(), file);
+        return "Console:     " + (terminal ? console.address() : hint) + "\n";
+    }
 
-private Console start(Path dir, ConsoleConfig config, Probe probe) throws IOException {
-// In a lab, etcdctl's variables lead to the cluster, and our path would be wrong.
-List<String> registryFlags = inLab ? List.of() : List.of("--data-dir", dir.toString());
-return Console.start(config, () -> UpFeatures.of(dir, registryFlags, probe, config));
-}
-
-/**
- * The line for the end of the start; empty without a console.
- *
- * @param terminal any other output may end up in a log, so it doesn't get the token
- */
-public String line(Path dir, boolean terminal) {
-if (console == null) { return ""; }
-String file = Shell.quoted(dir.resolve(ADDRESS_FILE).toString());
-String hint = "http://127.0.0.1:%d; open the address with its token: cat %s".formatted(console.port(), file);
-return "Console:     " + (terminal ? console.address() : hint) + "\n";
-}
-
-public void close(Progress progress) {
-while (!opened.isEmpty()) {
-try { opened.pop().close(); }
-catch (Exception e) { progress.notice("the console hasn't closed in order: " + Sentence.of(e)); }
-}
-}
+    public void close(Progress progress) {
+        while (!opened.isEmpty()) {
+            try {
+                opened.pop().close();
+            } catch (Exception e) {
+                progress.notice("the console hasn't closed in order: " + Sentence.of(e));
+            }
+        }
+    }
 }

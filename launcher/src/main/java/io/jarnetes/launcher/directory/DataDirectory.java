@@ -10,8 +10,6 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +81,8 @@ public final class DataDirectory implements AutoCloseable {
         try {
             DataDirectory directory = new DataDirectory(dir, lock, made);
             directory.removeEnv();
-            StatusFile.delete(dir); FaultFile.delete(dir);
+            StatusFile.delete(dir);
+            FaultFile.delete(dir);
             return directory;
         } catch (IOException | RuntimeException e) {
             lock.close();
@@ -232,7 +231,8 @@ public final class DataDirectory implements AutoCloseable {
      */
     public void ready(String text) {
         Path file = envFile(dir);
-        try { PrivateFile.write(file, text);
+        try {
+            PrivateFile.write(file, text);
             lock.ready();
         } catch (IOException e) {
             throw new UserException(file + " can't be written: " + Sentence.of(e), e);

@@ -1,109 +1,171 @@
 package io.jarnetes.launcher.faults;
 
-import java.util.List;
-import java.util.Map;
-import java.util.ArrayList;
-import java.util.TreeMap;
-import java.time.Duration;
-import java.io.IOException;
-import java.nio.file.Path;
-import io.jarnetes.base.probe.Tap;
-import io.jarnetes.base.probe.ProbeEvent;
-import io.jarnetes.base.probe.Probe;
 import io.jarnetes.base.probe.MemberAction;
 import io.jarnetes.base.probe.MemberState;
+import io.jarnetes.base.probe.Probe;
+import io.jarnetes.base.probe.ProbeEvent;
+import io.jarnetes.base.probe.Tap;
 import io.jarnetes.etcd.server.probe.MemberProbe;
-import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.launcher.text.Sentence;
-import io.jarnetes.launcher.directory.FaultFile;
+import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.components.Components;
 import io.jarnetes.launcher.components.EtcdMembers;
-import io.jarnetes.launcher.ComponentStatus;
+import io.jarnetes.launcher.directory.FaultFile;
+import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.text.Shell;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
 /** The {@link Probe} of a control plane in this process. */
 public final class MemberFaults implements Probe {
-/** Slow enough to watch. A round trip between two slow members is still below the election time-out. */
-static final Duration DELAY = Duration.ofMillis(200);
+    /**
+     * Slow enough to watch. A round trip between two slow members is still below the election
+     * time-out.
+     */
+    static final Duration DELAY = Duration.ofMillis(200);
 
-private final EtcdMembers members;
-private final Components components;
-private final Path dir;
-private final String program;
+    private final EtcdMembers members;
+    private final Components components;
+    private final Path dir;
+    private final String program;
 
-/** @param program how the user calls this program, quoted for a shell */
-public MemberFaults(EtcdMembers members, Components components, Path dir, String program) { this.members = members; this.components = components; this.dir = dir; this.program = program; }
+    /**
+     * @param program how the user calls this program, quoted for a shell
+     */
+    public MemberFaults(EtcdMembers members, Components components, Path dir, String program) {
+        this.members = members;
+        this.components = components;
+        this.dir = dir;
+        this.program = program;
+    }
 
-@Override public Tap tap() { return members.tap(); }
+    @Override
+    public Tap tap() {
+        return members.tap();
+    }
 
-@Override public List<MemberState> members() {
-return components.statuses().stream().filter(status -> status.state() != ComponentStatus.State.REMOVED).flatMap(status -> members.probe(status.name()).stream().map(probe -> state(probe.state(), status))).toList();
-}
+    @Override
+    public List<MemberState> members() {
+        return components.statuses().stream()
+                .filter(status -> status.state() != ComponentStatus.State.REMOVED)
+                .flatMap(status ->
+                        members.probe(status.name()).stream()
+                                .map(probe -> state(probe.state(), status)))
+                .toList();
+    }
 
-/** A member whose start has failed was never told that it stops. */
-private static MemberState state(MemberState own, ComponentStatus status) {
-return own.run() == MemberState.Run.STARTING && status.state() != ComponentStatus.State.RUNNING ? new MemberState(own.name(), own.id(), MemberState.Run.STOPPED, own.cut(), own.delayMillis(), null) : own;
-}
+    /** A member whose start has failed was never told that it stops. */
+    private static MemberState state(MemberState own, ComponentStatus status) {
+        return own.run() == MemberState.Run.STARTING
+                        && status.state() != ComponentStatus.State.RUNNING
+                ? new MemberState(
+                        own.name(),
+                        own.id(),
+                        MemberState.Run.STOPPED,
+                        own.cut(),
+                        own.delayMillis(),
+                        null)
+                : own;
+    }
 
-@Override public String command(MemberAction action, String member) {
-String words = (action.word() + " " + member).strip();
-return "%s member %s --data-dir %s".formatted(program, words, Shell.quoted(dir.toString()));
-}
+    @Override
+    public String command(MemberAction action, String member) {
+        String words = (action.word() + " " + member).strip();
+        return "%s member %s --data-dir %s".formatted(program, words, Shell.quoted(dir.toString()));
+    }
 
-@Override public synchronized void act(MemberAction action, String member) {
-check(action, member);
-tap().emit(new ProbeEvent.Fault(System.nanoTime(), member, action));
-try {
-apply(action, member);
-FaultFile.write(dir, faults());
-} catch (UserException e) { throw new IllegalArgumentException(e.getMessage(), e); }
-catch (IOException e) { throw new IllegalArgumentException("it is done, but `status` can't show it: " + Sentence.of(e), e); }
-}
+    @Override
+    public synchronized void act(MemberAction action, String member) {
+        check(action, member);
+        tap().emit(new ProbeEvent.Fault(System.nanoTime(), member, action));
+        try {
+            apply(action, member);
+            FaultFile.write(dir, faults());
+        } catch (UserException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "it is done, but `status` can't show it: " + Sentence.of(e), e);
+        }
+    }
 
-void check(MemberAction action, String name) {
-if (action == MemberAction.MEND) {
-if (!name.isEmpty()) { throw new IllegalArgumentException("mend is for all members, so name none"); }
-return;
-}
-List<MemberState> all = members();
-List<String> names = all.stream().map(MemberState::name).toList();
-if (!names.contains(name)) { throw new IllegalArgumentException("there is no member \"%s\"; the members are %s".formatted(name, String.join(", ", names))); }
-MemberState.Run run = all.get(names.indexOf(name)).run();
-if (action == MemberAction.PAUSE && run != MemberState.Run.RUNNING && run != MemberState.Run.PAUSED) { throw new IllegalArgumentException(name + " isn't running, so it can't be paused"); }
-if (action == MemberAction.START && run == MemberState.Run.PAUSED) { throw new IllegalArgumentException(name + " is paused; unpause it instead"); }
-}
+    void check(MemberAction action, String name) {
+        if (action == MemberAction.MEND) {
+            if (!name.isEmpty()) {
+                throw new IllegalArgumentException("mend is for all members, so name none");
+            }
+            return;
+        }
+        List<MemberState> all = members();
+        List<String> names = all.stream().map(MemberState::name).toList();
+        if (!names.contains(name)) {
+            throw new IllegalArgumentException(
+                    "there is no member \"%s\"; the members are %s"
+                            .formatted(name, String.join(", ", names)));
+        }
+        MemberState.Run run = all.get(names.indexOf(name)).run();
+        if (action == MemberAction.PAUSE
+                && run != MemberState.Run.RUNNING
+                && run != MemberState.Run.PAUSED) {
+            throw new IllegalArgumentException(name + " isn't running, so it can't be paused");
+        }
+        if (action == MemberAction.START && run == MemberState.Run.PAUSED) {
+            throw new IllegalArgumentException(name + " is paused; unpause it instead");
+        }
+    }
 
-private void apply(MemberAction action, String name) {
-switch (action) {
-case STOP -> components.stop(name);
-case KILL -> { probe(name).kill(); components.stop(name); }
-case START -> components.start(name);
-case PAUSE -> probe(name).pause();
-case UNPAUSE -> probe(name).unpause();
-case CUT -> probe(name).cut(true);
-case CONNECT -> probe(name).cut(false);
-case SLOW -> probe(name).delay(DELAY);
-case UNSLOW -> probe(name).delay(Duration.ZERO);
-case MEND -> {
-members.liftFaults();
-members().forEach(member -> components.start(member.name()));
-// Those that have lost their leases meanwhile needn't sit out their back-off.
-components.waiting().forEach(components::start);
-}
-}
-}
+    private void apply(MemberAction action, String name) {
+        switch (action) {
+            case STOP -> components.stop(name);
+            case KILL -> {
+                probe(name).kill();
+                components.stop(name);
+            }
+            case START -> components.start(name);
+            case PAUSE -> probe(name).pause();
+            case UNPAUSE -> probe(name).unpause();
+            case CUT -> probe(name).cut(true);
+            case CONNECT -> probe(name).cut(false);
+            case SLOW -> probe(name).delay(DELAY);
+            case UNSLOW -> probe(name).delay(Duration.ZERO);
+            case MEND -> {
+                members.liftFaults();
+                members().forEach(member -> components.start(member.name()));
+                // Those that have lost their leases meanwhile needn't sit out their back-off.
+                components.waiting().forEach(components::start);
+            }
+        }
+    }
 
-private MemberProbe probe(String name) { return members.probe(name).orElseThrow(); }
+    private MemberProbe probe(String name) {
+        return members.probe(name).orElseThrow();
+    }
 
-private Map<String, String> faults() {
-Map<String, String> faults = new TreeMap<>();
-for (MemberState member : members()) {
-List<String> words = new ArrayList<>();
-if (member.run() == MemberState.Run.PAUSED) { words.add("paused"); }
-if (member.run() == MemberState.Run.KILLED) { words.add("killed"); }
-if (member.cut()) { words.add("cut off"); }
-if (member.delayMillis() > 0) { words.add("slowed by " + member.delayMillis() + " ms"); }
-if (!words.isEmpty()) { faults.put(member.name(), String.join(" and ", words)); }
-}
-return faults;
-}
+    private Map<String, String> faults() {
+        Map<String, String> faults = new TreeMap<>();
+        for (MemberState member : members()) {
+            List<String> words = new ArrayList<>();
+            if (member.run() == MemberState.Run.PAUSED) {
+                words.add("paused");
+            }
+            if (member.run() == MemberState.Run.KILLED) {
+                words.add("killed");
+            }
+            if (member.cut()) {
+                words.add("cut off");
+            }
+            if (member.delayMillis() > 0) {
+                words.add("slowed by " + member.delayMillis() + " ms");
+            }
+            if (!words.isEmpty()) {
+                faults.put(member.name(), String.join(" and ", words));
+            }
+        }
+        return faults;
+    }
 }

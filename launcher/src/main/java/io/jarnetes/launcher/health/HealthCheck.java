@@ -122,8 +122,10 @@ public final class HealthCheck {
         try (ApiProbe component = ApiProbe.selfSigned(url, limit)) {
             boolean answers = component.get("/healthz").isPresent();
             Optional<String> lease = Readiness.lease(api, name);
-if (answers && lease.isEmpty() && !isReady(api)) { return unknown(name, url); }
-boolean leads = Readiness.holds(lease, identity);
+            if (answers && lease.isEmpty() && !isReady(api)) {
+                return unknown(name, url);
+            }
+            boolean leads = Readiness.holds(lease, identity);
             String health = !answers ? component.noAnswer() : leads ? OK : "waits for its lease";
             // It comes from the same jar as the API server.
             String version = answers ? version(api) : NONE;
@@ -133,7 +135,11 @@ boolean leads = Readiness.holds(lease, identity);
     }
 
     private ComponentHealth nodes(ApiProbe api) {
-        Optional<String> list = api.get("/api/v1/nodes"); if (list.isEmpty()) { return unknown(NODES, NONE); } int ready = 0;
+        Optional<String> list = api.get("/api/v1/nodes");
+        if (list.isEmpty()) {
+            return unknown(NODES, NONE);
+        }
+        int ready = 0;
         for (JsonNode node : json(list.get()).path("items")) {
             ready += NodeStatus.ready(node) ? 1 : 0;
         }
@@ -160,12 +166,16 @@ boolean leads = Readiness.holds(lease, identity);
         return new ComponentHealth(worker.name(), ready, health, NONE, version, worker.host());
     }
 
-    private static boolean isReady(ApiProbe api) { return api.get("/readyz").isPresent(); }
+    private static boolean isReady(ApiProbe api) {
+        return api.get("/readyz").isPresent();
+    }
 
-/** For a component of which only the API server could tell, as when etcd has no quorum. */
-private static ComponentHealth unknown(String name, String address) { return new ComponentHealth(name, false, "unknown", NONE, NONE, address); }
+    /** For a component of which only the API server could tell, as when etcd has no quorum. */
+    private static ComponentHealth unknown(String name, String address) {
+        return new ComponentHealth(name, false, "unknown", NONE, NONE, address);
+    }
 
-private static String version(ApiProbe api) {
+    private static String version(ApiProbe api) {
         return json(api.get("/version").orElse("{}")).path("gitVersion").asString(NONE);
     }
 

@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.health;
 
-import java.util.Optional;
 import io.jarnetes.kubeclient.StoppedException;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
@@ -9,6 +8,7 @@ import io.jarnetes.launcher.workers.WorkerSupport;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
@@ -133,12 +133,16 @@ public final class Readiness {
     }
 
     /** Whether a component holds its lease. */
-    static boolean leads(ApiProbe api, String name, String identity) { return holds(lease(api, name), identity); }
+    static boolean leads(ApiProbe api, String name, String identity) {
+        return holds(lease(api, name), identity);
+    }
 
-static Optional<String> lease(ApiProbe api, String name) {
-        return api.get("/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/" + name); }
+    static Optional<String> lease(ApiProbe api, String name) {
+        return api.get("/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/" + name);
+    }
 
-static boolean holds(Optional<String> lease, String identity) { return lease.filter(text -> text.contains("\"holderIdentity\":\"" + identity + "\""))
+    static boolean holds(Optional<String> lease, String identity) {
+        return lease.filter(text -> text.contains("\"holderIdentity\":\"" + identity + "\""))
                 .isPresent();
     }
 

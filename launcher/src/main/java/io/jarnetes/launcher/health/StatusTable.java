@@ -69,9 +69,13 @@ public final class StatusTable {
     }
 
     /** Adds what was done to a member on purpose. Its row still shows how it answers. */
-public void fault(String member, String words) { notes.add("%s was %s on purpose; `jarnetes member mend` undoes that".formatted(member, words)); }
+    public void fault(String member, String words) {
+        notes.add(
+                "%s was %s on purpose; `jarnetes member mend` undoes that"
+                        .formatted(member, words));
+    }
 
-public boolean healthy() {
+    public boolean healthy() {
         return rows.stream().allMatch(ComponentHealth::healthy);
     }
 

@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.log.KlogLog;
+import io.jarnetes.console.ClusterViews;
 import io.jarnetes.console.Console;
 import io.jarnetes.console.ConsoleConfig;
 import io.jarnetes.console.Source;
@@ -112,7 +113,9 @@ public final class ConsoleCommand extends OwnCommand {
      */
     private static List<Feature> features(
             Source store, @Nullable ClientConfig etcd, ConsoleConfig config) {
-        return List.of(new StoreViews(store, config, Requests.NONE));
+        return List.of(
+                new ClusterViews(etcd, store.values(), null, config),
+                new StoreViews(store, config, Requests.NONE));
     }
 
     private static void serve(

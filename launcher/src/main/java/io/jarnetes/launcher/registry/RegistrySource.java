@@ -175,7 +175,7 @@ final class RegistrySource {
         return running(dir);
     }
 
-    private Source running(Path dir) {
+    Source running(Path dir) {
         Remembered remembered = Remembered.read(dir);
         UpOptions options = remembered.lastStart();
         CommandLines lines =

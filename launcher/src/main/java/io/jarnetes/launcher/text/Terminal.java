@@ -55,10 +55,13 @@ public final class Terminal {
     public static boolean highlights(Invocation invocation) {
         return invocation.env().getOrDefault("NO_COLOR", "").isEmpty()
                 && !invocation.env().getOrDefault("TERM", "dumb").equals("dumb")
-                && isInteractive(invocation); }
+                && isInteractive(invocation);
+    }
 
-/** Whether a person reads the output, and not a pipe or a file. */
-public static boolean isInteractive(Invocation invocation) { return invocation.out() == System.out && System.console() != null
+    /** Whether a person reads the output, and not a pipe or a file. */
+    public static boolean isInteractive(Invocation invocation) {
+        return invocation.out() == System.out
+                && System.console() != null
                 && System.console().isTerminal();
     }
 }

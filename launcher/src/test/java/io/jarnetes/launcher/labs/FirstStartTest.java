@@ -1,13 +1,13 @@
 package io.jarnetes.launcher.labs;
 
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import io.jarnetes.base.Eventually;
-import io.jarnetes.net.client.UrlClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.Eventually;
 import io.jarnetes.base.Sample;
+import io.jarnetes.net.client.UrlClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -86,19 +86,29 @@ class FirstStartTest {
     }
 
     /** Opens the address that the tools print, from the host, and returns the state of Raft. */
-private static String askTheConsole(String folder) {
-Matcher address = Pattern.compile("(http://127.0.0.1:\\d+)/\\?token=(\\w+)").matcher(in(folder, TOOLS + "console"));
-assertThat(address.find()).isTrue();
-try (UrlClient client = new UrlClient(null)) {
-String bearer = "Bearer " + address.group(2);
-Eventually.until("a leader", () -> client.get(address.group(1) + "/api/raft", bearer).text(StandardCharsets.UTF_8).contains("\"quorum\":true"));
-assertThat(client.get(address.group(1) + "/api/lessons?lang=zh-TW", bearer).status()).isEqualTo(200);
-assertThat(in(folder, "docker compose logs")).doesNotContain(address.group(2));
-return client.get(address.group(1) + "/api/raft", bearer).text(StandardCharsets.UTF_8);
-} catch (IOException e) { throw new UncheckedIOException(e); }
-}
+    private static String askTheConsole(String folder) {
+        Matcher address =
+                Pattern.compile("(http://127.0.0.1:\\d+)/\\?token=(\\w+)")
+                        .matcher(in(folder, TOOLS + "console"));
+        assertThat(address.find()).isTrue();
+        try (UrlClient client = new UrlClient(null)) {
+            String bearer = "Bearer " + address.group(2);
+            Eventually.until(
+                    "a leader",
+                    () ->
+                            client.get(address.group(1) + "/api/raft", bearer)
+                                    .text(StandardCharsets.UTF_8)
+                                    .contains("\"quorum\":true"));
+            assertThat(client.get(address.group(1) + "/api/lessons?lang=zh-TW", bearer).status())
+                    .isEqualTo(200);
+            assertThat(in(folder, "docker compose logs")).doesNotContain(address.group(2));
+            return client.get(address.group(1) + "/api/raft", bearer).text(StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
-@Test
+    @Test
     void atTheTopItBuildsTheImageAndStartsTheControlPlane() {
         student.ok("docker rmi --no-prune jarnetes");
         assertThat(student.ok(UP_IN_THE_FOREGROUND.formatted(LAST_LINE)))
@@ -114,7 +124,8 @@ return client.get(address.group(1) + "/api/raft", bearer).text(StandardCharsets.
                 .hasSize(5)
                 .allMatch(line -> line.contains("-> 127.0.0.1:"));
 
-        assertThat(askTheConsole(".")).contains("\"inProcess\":true"); String variables = ". compose/06-all-in-one/jarnetes-data/jarnetes.env && cd / && ";
+        assertThat(askTheConsole(".")).contains("\"inProcess\":true");
+        String variables = ". compose/06-all-in-one/jarnetes-data/jarnetes.env && cd / && ";
         student.ok(variables + "kubectl create configmap kept");
         String keys = variables + "etcdctl get /registry/configmaps/default --prefix --keys-only";
         student.ok("docker compose down");
@@ -140,7 +151,8 @@ return client.get(address.group(1) + "/api/raft", bearer).text(StandardCharsets.
         // Docker creates the folder again, as root.
         in(lab, "rm -r etcd0");
         assertThat(upAndNext(lab)).contains("foo\nHello World\n");
-        assertThat(askTheConsole(lab)).contains("\"name\":\"etcd-1\""); in(lab, TOOLS + "etcdctl snapshot save etcd0/snapshot.db");
+        assertThat(askTheConsole(lab)).contains("\"name\":\"etcd-1\"");
+        in(lab, TOOLS + "etcdctl snapshot save etcd0/snapshot.db");
         String get = "docker compose up -d --wait && " + TOOLS + "etcdctl get foo";
         assertThat(in(lab, "docker compose down && " + get)).contains("Hello World");
         assertThat(in(lab, "docker compose down --volumes && " + get)).doesNotContain("Hello");

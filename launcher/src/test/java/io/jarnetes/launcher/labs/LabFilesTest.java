@@ -43,7 +43,7 @@ class LabFilesTest {
     }
 
     /** No variable opens the console's port to other machines. */
-@Test
+    @Test
     void portsArePublishedOnLoopback() throws IOException {
         List<String> published = new ArrayList<>();
         for (Path file : composeFiles()) {
@@ -58,7 +58,11 @@ class LabFilesTest {
         }
         assertThat(published)
                 .hasSizeGreaterThan(20)
-                .allMatch(line -> line.startsWith(line.endsWith(":7380") ? "- 127.0.0.1:" : "- ${LAB_ADDRESS:-127.0.0.1}:"));
+                .allMatch(line ->
+                        line.startsWith(
+                                line.endsWith(":7380")
+                                        ? "- 127.0.0.1:"
+                                        : "- ${LAB_ADDRESS:-127.0.0.1}:"));
     }
 
     /** An interactive zsh takes {@code #} and the words after it for arguments. */

@@ -84,7 +84,9 @@ class LessonPlayTest {
         }
         shell.program("member", Files.readString(Lesson.ENGLISH.resolve("member")));
         shell.program("jarnetes", JARNETES);
-        try (LessonChecks checks = new LessonChecks(page)) { return shell.type(checks.commands(steps), home.resolve("bin"), Map.of()); }
+        try (LessonChecks checks = new LessonChecks(page)) {
+            return shell.type(checks.commands(steps), home.resolve("bin"), Map.of());
+        }
     }
 
     /** The programs of the previous page may take a moment to end. */

@@ -1,58 +1,72 @@
 package io.jarnetes.etcd.server.probe;
 
-import java.util.concurrent.TimeUnit;
-import java.time.Duration;
-import io.netty.buffer.ByteBuf;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.BeforeEach;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
 class LinkTest {
-private final Link link = new Link();
-private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final Link link = new Link();
+    private final EmbeddedChannel channel = new EmbeddedChannel();
 
-@BeforeEach void connect() { channel.freezeTime(); link.add(channel); }
+    @BeforeEach
+    void connect() {
+        channel.freezeTime();
+        link.add(channel);
+    }
 
-private void set(Link.Mode mode, long delayMillis) { link.set(mode, Duration.ofMillis(delayMillis)); channel.runPendingTasks(); }
+    private void set(Link.Mode mode, long delayMillis) {
+        link.set(mode, Duration.ofMillis(delayMillis));
+        channel.runPendingTasks();
+    }
 
-private void pass(long millis) { channel.advanceTimeBy(millis, TimeUnit.MILLISECONDS); channel.runPendingTasks(); }
+    private void pass(long millis) {
+        channel.advanceTimeBy(millis, TimeUnit.MILLISECONDS);
+        channel.runPendingTasks();
+    }
 
-@Test void heldBytesArriveInOrderAfterTheFault() {
-assertThat(channel.pipeline().get(Gate.class)).isNull();
-set(Link.Mode.HELD, 0);
-assertThat(channel.writeInbound("a", "b")).isFalse();
-ChannelFuture written = channel.writeAndFlush("c");
-pass(60_000);
-assertThat(written.isDone()).isFalse();
-set(Link.Mode.OPEN, 0);
-assertThat(channel.inboundMessages()).containsExactly("a", "b");
-assertThat(channel.outboundMessages()).containsExactly("c");
-}
+    @Test
+    void heldBytesArriveInOrderAfterTheFault() {
+        assertThat(channel.pipeline().get(Gate.class)).isNull();
+        set(Link.Mode.HELD, 0);
+        assertThat(channel.writeInbound("a", "b")).isFalse();
+        ChannelFuture written = channel.writeAndFlush("c");
+        pass(60_000);
+        assertThat(written.isDone()).isFalse();
+        set(Link.Mode.OPEN, 0);
+        assertThat(channel.inboundMessages()).containsExactly("a", "b");
+        assertThat(channel.outboundMessages()).containsExactly("c");
+    }
 
-@Test void delaysDoNotAddUp() {
-set(Link.Mode.OPEN, 200);
-channel.writeInbound("a");
-pass(50);
-channel.writeInbound("b");
-pass(149);
-assertThat(channel.inboundMessages()).isEmpty();
-pass(1);
-assertThat(channel.inboundMessages()).containsExactly("a");
-pass(50);
-assertThat(channel.inboundMessages()).containsExactly("a", "b");
-}
+    @Test
+    void delaysDoNotAddUp() {
+        set(Link.Mode.OPEN, 200);
+        channel.writeInbound("a");
+        pass(50);
+        channel.writeInbound("b");
+        pass(149);
+        assertThat(channel.inboundMessages()).isEmpty();
+        pass(1);
+        assertThat(channel.inboundMessages()).containsExactly("a");
+        pass(50);
+        assertThat(channel.inboundMessages()).containsExactly("a", "b");
+    }
 
-@Test void tooManyHeldBytesCloseTheConnectionAndAreFreed() {
-set(Link.Mode.HELD, 0);
-ChannelFuture written = channel.writeAndFlush("lost");
-ByteBuf large = Unpooled.buffer((int) Link.MAX_HELD_BYTES);
-channel.writeInbound(large);
-assertThat(channel.isOpen()).isFalse();
-assertThat(written.cause()).isNotNull();
-assertThat(large.refCnt()).isZero();
-assertThat(link.hold(Link.MAX_HELD_BYTES)).isTrue();
-}
+    @Test
+    void tooManyHeldBytesCloseTheConnectionAndAreFreed() {
+        set(Link.Mode.HELD, 0);
+        ChannelFuture written = channel.writeAndFlush("lost");
+        ByteBuf large = Unpooled.buffer((int) Link.MAX_HELD_BYTES);
+        channel.writeInbound(large);
+        assertThat(channel.isOpen()).isFalse();
+        assertThat(written.cause()).isNotNull();
+        assertThat(large.refCnt()).isZero();
+        assertThat(link.hold(Link.MAX_HELD_BYTES)).isTrue();
+    }
 }
