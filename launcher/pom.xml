@@ -87,6 +87,16 @@
 
   <build>
     <finalName>jarnetes-thin</finalName>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The launcher builds the worker image from this copy. -->
+      <resource>
+        <directory>../compose/worker</directory>
+        <targetPath>io/jarnetes/launcher/worker-image</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>

@@ -11,6 +11,7 @@ import io.jarnetes.launcher.console.UpConsole;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.StatusFile;
+import io.jarnetes.launcher.docker.DockerWorkers;
 import io.jarnetes.launcher.health.ApiProbe;
 import io.jarnetes.launcher.health.EtcdProbe;
 import io.jarnetes.launcher.health.Readiness;
@@ -65,6 +66,7 @@ public final class ControlPlane implements AutoCloseable {
     private final AdministratorKey administratorKey;
     private final EtcdMembers members = new EtcdMembers();
     private final ServerTime time = new ServerTime();
+    private final DockerWorkers workers;
     private final Components components;
     private @Nullable Snapshots snapshots;
     private @Nullable UpConsole console;
@@ -73,8 +75,10 @@ public final class ControlPlane implements AutoCloseable {
             DataDirectory directory,
             CommandLines lines,
             UpOptions options,
+            DockerWorkers workers,
             boolean inLab,
             Progress progress) {
+        this.workers = workers;
         this.directory = directory;
         this.lines = lines;
         this.options = options;
@@ -82,7 +86,9 @@ public final class ControlPlane implements AutoCloseable {
         this.progress = progress;
         this.credentials = new Credentials(options, lines, inLab);
         this.administratorKey = new AdministratorKey(credentials);
-        this.components = new Components(lines.all(), this::launch, progress::notice, this::record);
+        this.components =
+                new Components(
+                        workers.addTo(lines.all()), this::launch, progress::notice, this::record);
     }
 
     /**
@@ -105,8 +111,12 @@ public final class ControlPlane implements AutoCloseable {
             CompletableFuture<Void> stop) {
         refuseWindows();
         DataDirectory directory = DataDirectory.open(options.dataDir());
+        DockerWorkers workers = new DockerWorkers(directory.path());
         try {
-            ControlPlane cluster = prepare(directory, options, inLab, progress);
+            directory.check(options);
+            UpOptions placed =
+                    options.withWorkers(workers.prepare(options.workers(), progress, stop));
+            ControlPlane cluster = prepare(directory, placed, workers, inLab, progress);
             cluster.console = console;
             try {
                 cluster.run(stop);
@@ -116,6 +126,7 @@ public final class ControlPlane implements AutoCloseable {
             }
             return cluster;
         } catch (RuntimeException | Error e) {
+            workers.discard(progress);
             discard(directory, e);
             directory.close();
             throw e;
@@ -134,17 +145,23 @@ public final class ControlPlane implements AutoCloseable {
 
     /** Fills a data directory with everything that the components need, without starting them. */
     static ControlPlane prepare(DataDirectory directory, UpOptions options) {
-        return prepare(directory, options, false, Progress.silent());
+        directory.check(options);
+        return prepare(
+                directory, options, new DockerWorkers(directory.path()), false, Progress.silent());
     }
 
     private static ControlPlane prepare(
-            DataDirectory directory, UpOptions options, boolean inLab, Progress progress) {
-        directory.check(options);
+            DataDirectory directory,
+            UpOptions options,
+            DockerWorkers workers,
+            boolean inLab,
+            Progress progress) {
         Ports ports = Ports.choose(options, directory.peerPorts());
         directory.remember(options, ports, Machine.name());
         CommandLines lines =
                 new CommandLines(options, ports, directory.path(), directory.identity());
-        ControlPlane cluster = new ControlPlane(directory, lines, options, inLab, progress);
+        ControlPlane cluster =
+                new ControlPlane(directory, lines, options, workers, inLab, progress);
         cluster.credentials.complete();
         return cluster;
     }
@@ -166,6 +183,8 @@ public final class ControlPlane implements AutoCloseable {
         Map<String, Supplier<Program>> programs = Programs.all();
         programs.put("etcd", () -> members.program(line.component()));
         programs.put("kube-apiserver", () -> new KubeApiserver(members.tap()));
+        workers.program(line.component())
+                .ifPresent(worker -> programs.put(worker.name(), () -> worker));
         Supplier<Program> program = programs.get(line.program());
         if (program == null) {
             throw new IllegalStateException("no program " + line.program());
@@ -366,6 +385,7 @@ public final class ControlPlane implements AutoCloseable {
     public void close() {
         directory.removeEnv();
         stopAll();
+        workers.close(progress);
         directory.close();
     }
 

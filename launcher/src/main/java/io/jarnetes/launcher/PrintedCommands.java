@@ -59,6 +59,9 @@ record PrintedCommands(List<String> commands, List<String> notes) {
                 notes.add("# only in Jarnetes: " + line.program() + " " + flag);
             }
         }
+        if (options.workers().containers() > 0) {
+            notes.add("# only `up` creates the workers' containers and network");
+        }
         return new PrintedCommands(printed, notes);
     }
 

@@ -12,6 +12,7 @@ import io.jarnetes.launcher.commands.PkiCommand;
 import io.jarnetes.launcher.commands.StatusCommand;
 import io.jarnetes.launcher.commands.StopCommand;
 import io.jarnetes.launcher.commands.VersionCommand;
+import io.jarnetes.launcher.docker.LoadCommand;
 import io.jarnetes.launcher.faults.MemberCommand;
 import io.jarnetes.launcher.registry.ConsoleCommand;
 import io.jarnetes.launcher.registry.RegistryCommand;
@@ -34,6 +35,7 @@ final class Programs {
         commands.put("logs", LogsCommand::new);
         commands.put("stop", StopCommand::new);
         commands.put("member", MemberCommand::new);
+        commands.put("load", LoadCommand::new);
         commands.put("registry", RegistryCommand::new);
         commands.put("console", ConsoleCommand::new);
         commands.put("pki", PkiCommand::new);

@@ -11,6 +11,7 @@ import io.jarnetes.launcher.console.UpConsole;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.docker.DockerWorkers;
 import io.jarnetes.launcher.network.BindAddress;
 import io.jarnetes.launcher.network.Hosts;
 import io.jarnetes.launcher.text.Sentence;
@@ -35,7 +36,8 @@ final class UpCommand extends OwnCommand {
 
             Starts etcd, kube-apiserver, kube-controller-manager, kube-scheduler and simulated
             nodes in one process, and stays in the foreground until Ctrl-C. A component that ends
-            is started again, unless it can't recover, as with a full disk.
+            is started again, unless it can't recover, as with a full disk. With --workers, Pods run
+            in real containers.
             """;
 
     private static final List<String> MEDIA_TYPES =
@@ -192,6 +194,7 @@ final class UpCommand extends OwnCommand {
                     out.print(
                             ReadyText.of(
                                     options.dataDir(), address, Terminal.highlights(invocation)));
+                    out.print(DockerWorkers.readyText(options));
                 }
                 out.flush();
                 notifyServiceManager(invocation);

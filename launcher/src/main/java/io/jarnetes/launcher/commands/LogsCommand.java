@@ -21,7 +21,8 @@ public final class LogsCommand extends OwnCommand {
             Usage: jarnetes logs [COMPONENT ...] [-f] [--tail LINES] [--data-dir DIR]
 
             Prints the logs of components such as etcd-1 and kube-apiserver, or of all of them, with
-            the component's name before each line. `etcd` means all members of etcd.
+            the component's name before each line. `etcd` means all members of etcd, and `worker` all
+            workers of `up --workers`.
             """;
 
     private static final String SUFFIX = ".log";
@@ -47,7 +48,13 @@ public final class LogsCommand extends OwnCommand {
     @Override
     public List<String> words() {
         return List.of(
-                "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "node");
+                "etcd",
+                "kube-apiserver",
+                "kube-controller-manager",
+                "kube-scheduler",
+                "node",
+                "worker",
+                "worker-support");
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.ProcessId;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.docker.DockerWorkers;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import java.nio.file.Path;
@@ -46,6 +47,9 @@ public final class StopCommand extends OwnCommand {
         Path dir = OwnFlags.directory(dataDir);
         if (!DirectoryLock.isHeld(dir)) {
             invocation.out().println("no control plane runs on " + dir);
+            if (new DockerWorkers(dir).removeLeftovers()) {
+                invocation.out().println("removed the workers that it had left");
+            }
             return 0;
         }
         Optional<ProcessHandle> process = process(dir);

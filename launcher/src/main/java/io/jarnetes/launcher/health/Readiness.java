@@ -4,6 +4,7 @@ import io.jarnetes.kubeclient.StoppedException;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.components.CommandLines;
+import io.jarnetes.launcher.workers.Worker;
 import io.jarnetes.launcher.workers.WorkerSupport;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -11,18 +12,22 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
  * Decides whether a control plane is ready: etcd has a leader, /readyz is ok, {@code default} has
- * its ServiceAccount, controller-manager and scheduler hold their leases, and every simulated node
- * is Ready.
+ * its ServiceAccount, controller-manager and scheduler hold their leases, and every node that it
+ * starts is Ready.
  */
 public final class Readiness {
 
     private static final String API_SERVER = "kube-apiserver";
     private static final int CHECKS_AT_ONCE = 8;
+
+    /** A worker takes seconds, and each look costs it a TLS handshake and a line in its log. */
+    private static final long WORKER_PAUSE_NANOS = 300_000_000;
 
     private final ApiProbe api;
     private final Progress progress;
@@ -59,6 +64,13 @@ public final class Readiness {
         if (options.workers().enabled()) {
             String join = "workers join at " + lines.apiserverUrl(options.workers().host());
             open.put(WorkerSupport.NAME, new Check(join, () -> exists(WorkerSupport.LAST_OBJECT)));
+        }
+        for (Worker worker : options.workers().inContainers()) {
+            String name = worker.name();
+            open.put(
+                    name,
+                    new Check(
+                            "Ready, with node ports at " + worker.host(), () -> workerReady(name)));
         }
         // In a new cluster this is the last to become true.
         open.put(
@@ -144,6 +156,14 @@ public final class Readiness {
     static boolean holds(Optional<String> lease, String identity) {
         return lease.filter(text -> text.contains("\"holderIdentity\":\"" + identity + "\""))
                 .isPresent();
+    }
+
+    private boolean workerReady(String node) {
+        boolean ready = nodeReady(node) && NodeStatus.kubeletAnswers(api, node);
+        if (!ready) {
+            LockSupport.parkNanos(WORKER_PAUSE_NANOS);
+        }
+        return ready;
     }
 
     private boolean nodeReady(String node) {

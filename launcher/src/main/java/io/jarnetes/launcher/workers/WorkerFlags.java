@@ -18,10 +18,33 @@ import java.util.List;
  */
 public final class WorkerFlags {
 
+    private static final int MOST_CONTAINERS = 20;
+
+    private final Flag<Integer> containers;
+    private final Flag<String> image;
+    private final Flag<Boolean> isolated;
     private final Flag<String> advertise;
     private final Flag<List<String>> external;
 
     public WorkerFlags(OwnFlags flags) {
+        containers =
+                flags.number(
+                        "workers",
+                        0,
+                        0,
+                        MOST_CONTAINERS,
+                        "Number of real workers to start in Docker, instead of simulated nodes;"
+                                + " needs Linux.");
+        image =
+                flags.string(
+                        "worker-image",
+                        "",
+                        "Image for --workers, instead of ours, which is built if it is missing.");
+        isolated =
+                flags.bool(
+                        "isolate-workers",
+                        false,
+                        "Let --workers reach only each other and this machine.");
         advertise =
                 flags.string(
                         "advertise-address",
@@ -42,7 +65,30 @@ public final class WorkerFlags {
     public WorkerOptions options(WorkerOptions before) {
         List<String> others = OwnCommand.chosen(external, before.external());
         others.forEach(Worker::parse);
-        String host = OwnCommand.chosen(advertise, before.host());
+        int number = OwnCommand.chosen(containers, before.containers());
+        return number > 0 ? inDocker(number, others, before) : elsewhere(others, before);
+    }
+
+    private WorkerOptions inDocker(int number, List<String> others, WorkerOptions before) {
+        if (advertise.changed()) {
+            throw badAddress(
+                    advertise.get(),
+                    "with --workers, the address is that of their network; leave the flag out");
+        }
+        return new WorkerOptions(
+                before.host(),
+                before.address(),
+                others,
+                number,
+                OwnCommand.chosen(image, before.image()),
+                OwnCommand.chosen(isolated, before.isolated()));
+    }
+
+    private WorkerOptions elsewhere(List<String> others, WorkerOptions before) {
+        if (image.changed() || isolated.changed()) {
+            throw new UserException("--worker-image and --isolate-workers need --workers");
+        }
+        String host = OwnCommand.chosen(advertise, before.containers() > 0 ? "" : before.host());
         if (host.isEmpty() && !others.isEmpty()) {
             throw new UserException(
                     "--external-workers needs --advertise-address, at which they reach this machine");

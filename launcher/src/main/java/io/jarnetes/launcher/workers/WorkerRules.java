@@ -5,6 +5,8 @@ import io.jarnetes.launcher.WorkerOptions;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.network.BindAddress;
 import io.jarnetes.launcher.text.UserException;
+import java.util.List;
+import java.util.Set;
 
 /** The options that don't go together with real workers. */
 public final class WorkerRules {
@@ -34,6 +36,12 @@ public final class WorkerRules {
         if (options.temporary()) {
             throw new UserException(
                     "--temporary works only with simulated nodes: real workers can't be reset");
+        }
+        List<String> names = workers.all().stream().map(Worker::name).toList();
+        if (Set.copyOf(names).size() < names.size()) {
+            throw new UserException(
+                    "--external-workers: two workers have the same name: "
+                            + String.join(", ", names));
         }
         checkAddress(options, workers);
     }
