@@ -15,7 +15,7 @@ FROM ${JARNETES_BASE} AS sources
 COPY . /src
 RUN cd /src && grep -rlIZ "$(printf '\r')" . | xargs -0 -r sed -i 's/\r$//' \
  && chmod -R u=rwX,go=rX . && chmod -R a+x hack compose/image docs/labs/member \
- && mv compose/image /lab && mv docs/labs/member /lab/ && rm -r docs
+ && mv compose/image /lab && mv docs/labs/member /lab/
 
 FROM jdk AS build
 COPY --from=sources /src /src

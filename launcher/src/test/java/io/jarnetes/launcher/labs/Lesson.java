@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.labs;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,8 +60,36 @@ final class Lesson {
         }
     }
 
-    /** The pages whose names begin with the value of {@code -Dlesson}; all pages without it. */
+    /** The chosen pages that need no worker. */
     static List<Path> chosen() throws IOException {
+        return named().stream().filter(page -> !needsWorkers(page)).toList();
+    }
+
+    /** The chosen pages that run real Pods. */
+    static List<Path> chosenWithWorkers() throws IOException {
+        return named().stream().filter(Lesson::needsWorkers).toList();
+    }
+
+    private static boolean needsWorkers(Path page) {
+        try {
+            return Files.readString(page).contains("This lesson needs Docker Compose.");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The name of the first lab that the page starts. */
+    String lab() {
+        String cd = "cd compose/";
+        return lines.stream()
+                .filter(line -> line.startsWith(cd))
+                .findFirst()
+                .orElseThrow()
+                .substring(cd.length());
+    }
+
+    /** The pages whose names begin with the value of {@code -Dlesson}; all pages without it. */
+    private static List<Path> named() throws IOException {
         String wanted = System.getProperty("lesson", "");
         return pages(ENGLISH).stream()
                 .filter(page -> page.getFileName().toString().startsWith(wanted))

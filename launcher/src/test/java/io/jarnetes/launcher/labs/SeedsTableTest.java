@@ -28,6 +28,10 @@ class SeedsTableTest {
     void everyCommandIsPlayedOrSaysWhyNot(String name, int commands) throws IOException {
         Seed seed = Seed.read(Path.of("src/test/testdata/seeds", name + ".txt"));
         List<Integer> numbers = new ArrayList<>(seed.played());
+        Path onNodes = Path.of("src/test/testdata/seeds/nodes", name + ".txt");
+        if (Files.exists(onNodes)) {
+            numbers.addAll(Seed.read(onNodes).played());
+        }
         int played = numbers.size();
         seed.left()
                 .forEach(some ->

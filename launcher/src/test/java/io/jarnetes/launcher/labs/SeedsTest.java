@@ -6,11 +6,9 @@ import io.jarnetes.launcher.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,11 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("containers")
 class SeedsTest {
-
-    private static final Path SEEDS = Path.of("src/test/testdata/seeds");
-    private static final Path SAID = Path.of("target/seeds");
-    private static final long PATIENCE_NANOS = 60_000_000_000L;
-    private static final long LOOK_NANOS = 100_000_000;
 
     /** Leaves out the data that a user's own runs of the labs have created. */
     private static final String COPY =
@@ -61,8 +54,6 @@ class SeedsTest {
 
     @TempDir static Path dir;
 
-    private final StringBuilder said = new StringBuilder();
-
     /**
      * The labs publish ports on the host. The texts' own ports may be taken, so others replace
      * them.
@@ -80,9 +71,8 @@ class SeedsTest {
             // Removes docker's -t, since a test has no terminal.
             shell.run("docker() { local words=(\"$@\"); command docker \"${words[@]/#-it/-i}\"; }");
             try {
-                play(Seed.read(SEEDS.resolve(name + ".txt")), shell, shell, ports);
+                SeedPlayer.play(name, shell, shell, ports);
             } finally {
-                keep(name);
                 shell.run(REMOVE.formatted(labs));
             }
         }
@@ -135,75 +125,9 @@ class SeedsTest {
         try (TypedShell shell = new TypedShell(bash, Map.of());
                 TypedShell host = new TypedShell(HOST, Map.of())) {
             VERSION.forEach((variable, value) -> shell.run("export " + variable + "=" + value));
-            play(Seed.read(SEEDS.resolve(name + ".txt")), shell, host, WorkshopPorts.take());
+            SeedPlayer.play(name, shell, host, WorkshopPorts.take());
         } finally {
-            keep(name);
             Lab.docker("rm", "--force", container);
         }
-    }
-
-    /**
-     * @param host the shell for docker commands
-     * @param ports the host's ports
-     */
-    private void play(Seed seed, TypedShell inside, TypedShell host, WorkshopPorts ports) {
-        List<String> failures = new ArrayList<>();
-        for (Seed.Step step : seed.steps()) {
-            long end = System.nanoTime() + PATIENCE_NANOS;
-            TypedShell shell = step.command().startsWith("docker ") ? host : inside;
-            String command = shell == host ? ports.real(step.command()) : step.command();
-            if (step.kind() == '&') {
-                shell.start(step.number(), command);
-            }
-            Tools.Result result = look(step, shell, command);
-            while ((step.kind() == '?' || step.kind() == '&')
-                    && !fits(step, result, ports)
-                    && System.nanoTime() < end) {
-                LockSupport.parkNanos(LOOK_NANOS);
-                result = look(step, shell, command);
-            }
-            String output = ports.asTyped(plain(result.output()));
-            said.append(
-                    "%s %s %s%n%s".formatted(step.kind(), step.number(), step.command(), output));
-            if (!fits(step, result, ports)) {
-                failures.add(
-                        "%s %s%nwanted:%n%s%n= %d%nprinted:%n%s= %d"
-                                .formatted(
-                                        step.number(),
-                                        command,
-                                        String.join("\n", step.printed()),
-                                        step.status(),
-                                        output,
-                                        result.status()));
-            }
-        }
-        assertThat(failures).isEmpty();
-    }
-
-    private static Tools.Result look(Seed.Step step, TypedShell shell, String command) {
-        return switch (step.kind()) {
-            case '&' -> new Tools.Result(shell.output(step.number()), 0);
-            case '!' -> new Tools.Result(shell.interrupt(step.number()), 0);
-            default -> shell.run(command);
-        };
-    }
-
-    private static boolean fits(Seed.Step step, Tools.Result result, WorkshopPorts ports) {
-        boolean ended = step.kind() == '!' && step.printed().isEmpty();
-        return ended
-                || (step.status() == result.status()
-                        && step.fits(ports.asTyped(plain(result.output()))));
-    }
-
-    /** Removes colours; each line keeps its line feed. */
-    private static String plain(String output) {
-        String text = output.replaceAll("\u001b\\[[0-9;]*m", "").replace("\r", "");
-        return text.isEmpty() || text.endsWith("\n") ? text : text + "\n";
-    }
-
-    /** Saves the complete output, for the analysis of a failure. */
-    private void keep(String name) throws IOException {
-        Files.createDirectories(SAID);
-        Files.writeString(SAID.resolve(name + ".txt"), said);
     }
 }

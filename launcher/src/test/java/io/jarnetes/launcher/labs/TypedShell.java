@@ -25,12 +25,21 @@ final class TypedShell implements AutoCloseable {
     private final Process process;
     private final Writer in;
     private final BufferedReader out;
+    private final long limitSeconds;
 
     /**
      * @param bash the command line of the shell
      * @param env variables besides those of this process
      */
     TypedShell(List<String> bash, Map<String, String> env) throws IOException {
+        this(bash, env, LIMIT_SECONDS);
+    }
+
+    /**
+     * @param limitSeconds for each command
+     */
+    TypedShell(List<String> bash, Map<String, String> env, long limitSeconds) throws IOException {
+        this.limitSeconds = limitSeconds;
         ProcessBuilder builder = new ProcessBuilder(bash).redirectErrorStream(true);
         builder.environment().putAll(env);
         process = builder.start();
@@ -72,8 +81,8 @@ final class TypedShell implements AutoCloseable {
         // If a command hangs, its shell is killed, which also ends the wait.
         CompletableFuture<Void> limit =
                 CompletableFuture.runAsync(
-                        process::destroyForcibly,
-                        CompletableFuture.delayedExecutor(LIMIT_SECONDS, TimeUnit.SECONDS));
+                        this::kill,
+                        CompletableFuture.delayedExecutor(limitSeconds, TimeUnit.SECONDS));
         try {
             in.write(text);
             in.write(
@@ -96,6 +105,12 @@ final class TypedShell implements AutoCloseable {
         } finally {
             limit.cancel(false);
         }
+    }
+
+    /** A child that lived on would keep the output open. */
+    private void kill() {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.destroyForcibly();
     }
 
     @Override
