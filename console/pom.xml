@@ -48,6 +48,11 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
+      <artifactId>etcd-server</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -9,11 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * {@code jarnetes registry} on a control plane that stores protobuf and encrypts Secrets, as
@@ -131,6 +134,58 @@ class RegistryCommandTest {
                                                 + data.resolve("pki/encryption-config.yaml"))
                                 .output())
                 .contains("password: aHVudGVyMg==");
+    }
+
+    @Test
+    void theConsoleFollowsADeploymentThroughItsAuthors() throws Exception {
+        try (RunningConsole console = new RunningConsole("--data-dir=" + data)) {
+            tools.ok("kubectl create deployment ripple --image=nginx");
+            JsonNode start =
+                    console.await("ripple/starts", "deployments/default/ripple").at("/writes/0");
+            JsonNode ripple =
+                    console.await("ripple?root=" + start.at("/root/uid").asString(), "Running");
+            assertThat(ripple.path("writes"))
+                    .extracting(write ->
+                            Stream.of("/author/lane", "/event", "/object/kind", "/author/evidence")
+                                    .map(field -> write.at(field).asString())
+                                    .collect(Collectors.joining(" ")))
+                    .containsSubsequence(
+                            "client created Deployment object",
+                            "controllers created ReplicaSet object",
+                            "controllers created Pod object",
+                            "scheduler changed Pod rule",
+                            "nodes changed Pod object");
+            console.await("ripple?noise=true", "[\"spec.renewTime\"]");
+            assertThat(console.await("ripple", "writes").toString())
+                    .doesNotContain("[\"spec.renewTime\"]");
+        }
+    }
+
+    @Test
+    void theConsoleMasksAnEncryptedSecret() throws Exception {
+        tools.ok(
+                "kubectl create secret generic shown --save-config --from-literal=password=hunter2");
+        String key = "?key=/registry/secrets/default/shown";
+        try (RunningConsole console = new RunningConsole("--data-dir=" + data)) {
+            JsonNode masked = console.await("registry/object" + key, "password: (masked)");
+            assertThat(masked.toString())
+                    .contains("protobuf", "aescbc", "last-applied-configuration")
+                    .doesNotContain("aHVudGVyMg");
+            assertThat(console.await("registry/raw" + key, "base64").path("base64").asString())
+                    .asBase64Decoded()
+                    .asString()
+                    .isEqualTo("k8s:enc:aescbc:v1:key1:");
+            String text =
+                    console.await("registry/object" + key + "&reveal=true", "aHVudGVyMg==")
+                            .path("text")
+                            .asString();
+            String[] command =
+                    masked.at("/commands/0")
+                            .asString()
+                            .replace("jarnetes registry ", "")
+                            .split(" ");
+            assertThat(Commands.run(new RegistryCommand(), command).output()).endsWith(text);
+        }
     }
 
     @Test
