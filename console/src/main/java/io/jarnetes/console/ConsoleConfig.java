@@ -6,7 +6,7 @@ import java.net.InetSocketAddress;
 /**
  * How a console is served.
  *
- * @param address on loopback, except in a container whose port is published on loopback
+ * @param address on loopback, because there is no TLS
  * @param token whoever knows it has the console's rights; see {@link Console#newToken}
  * @param readOnly whether to refuse changes to the cluster, and to keep Secrets masked
  * @param command how the user calls this program, quoted for the shell, such as {@code hack/run}

@@ -54,6 +54,7 @@ public final class StoreViews implements Feature {
         new RippleRoutes(mirror, commands).addTo(routes);
     }
 
+    /** Any number of writes fold into one new state, on which a tab asks for what it shows. */
     private final class StateFeed implements Feed {
         private @Nullable State sent;
 

@@ -11,7 +11,6 @@ import io.jarnetes.etcd.ctl.reader.SnapshotReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -211,7 +210,8 @@ class RegistryTest {
                         object + "\"metadata\":7}",
                         object
                                 + "\"metadata\":{\"name\":[],\"managedFields\":[1,{\"manager\":{}}],\"ownerReferences\":[null,{\"controller\":\"x\"}]}}",
-                        object + "\"n\":1e999,\"s\":\"\\ud800\\u0000\"}",
+                        object + "\"n\":1e999}",
+                        object + "\"s\":\"\\ud800\\u0000\"}",
                         object + "\"a\":" + "[".repeat(9000) + "]".repeat(9000) + "}",
                         "line\n".repeat(200_000),
                         "x".repeat(1 << 20));
@@ -246,7 +246,7 @@ class RegistryTest {
     void aHundredThousandKeysAreCountedPagedAndFolded() throws IOException {
         etcd.put("early", "1");
         long start = tab.seen(etcd.put("early", "2"));
-        try (Stream<JsonNode> events = tab.events("writes")) {
+        try (Stream<JsonNode> events = tab.events("state")) {
             for (int folder = 10; folder < 60; folder++) {
                 String prefix = "many/" + folder + "/";
                 etcd.write(
@@ -254,16 +254,12 @@ class RegistryTest {
                                 .mapToObj(i -> Op.put(bytes(prefix + i), bytes("v")))
                                 .toList());
             }
-            long told = 0;
-            Iterator<JsonNode> each = events.iterator();
-            JsonNode event;
-            do {
-                event = each.next();
-                assertThat(event.path("writes").size()).isLessThanOrEqualTo(100);
-                told += event.path("writes").size() + event.path("omitted").asLong();
-            } while (event.path("to").asLong() < start + 50);
-            assertThat(told).isEqualTo(100_000);
+            assertThat(events.anyMatch(state -> state.path("revision").asLong() == start + 50))
+                    .isTrue();
         }
+        JsonNode folded = tab.get("ripple", "from", start + 46, "limit", 100);
+        assertThat(folded.path("writes")).hasSize(100);
+        assertThat(folded.path("omitted").asInt()).isEqualTo(9900);
         try (Tab later = Tab.of(false, etcd.url)) {
             later.awaitState("status", "ok");
             assertThat(tree(later)).contains("many/ 100000");

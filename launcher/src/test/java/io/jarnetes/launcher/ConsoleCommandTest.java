@@ -41,7 +41,6 @@ class ConsoleCommandTest {
             String etcd = "--endpoints=127.0.0.1:" + taken.getLocalPort();
             refused("can't be used with --snapshot", etcd, "--snapshot=" + junk);
             refused("none.crt", etcd, "--cacert=" + dir.resolve("none.crt"));
-            refused("listens on 127.0.0.1", etcd, "--bind-address=127.0.0.2");
             refused("--token-file: the console's token must have", etcd, "--token-file=" + junk);
             refused("address already in use", etcd, "--port=" + taken.getLocalPort());
         }
@@ -74,7 +73,7 @@ class ConsoleCommandTest {
                                 "--bcrypt-cost=4")
                         .redirectError(dir.resolve("etcd.log").toFile())
                         .start();
-        String query;
+        String kept;
         try (RunningConsole console =
                         new RunningConsole(
                                 "--endpoints=" + url,
@@ -100,13 +99,14 @@ class ConsoleCommandTest {
                                     .asString())
                     .isEqualTo("jarnetes etcdctl --endpoints=" + url + " --user=root get color");
             tools.ok(etcdctl + "--user=root:hunter2 snapshot save " + file);
-            query = console.address.getQuery();
+            kept = Files.readString(token);
         } finally {
             etcd.destroyForcibly().waitFor();
         }
         try (RunningConsole console =
                 new RunningConsole("--snapshot=" + file, "--token-file=" + token)) {
-            assertThat(console.address).hasQuery(query);
+            assertThat(console.address).hasQuery("token=TOKEN");
+            assertThat(token).hasContent(kept);
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(token)))
                     .isEqualTo("rw-------");
             console.await("state", "\"compacted\":3");

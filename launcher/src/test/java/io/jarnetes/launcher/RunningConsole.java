@@ -12,6 +12,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** {@code jarnetes console} in this process, and a client of the address that it prints. */
 final class RunningConsole implements AutoCloseable {
     final URI address;
+    private final String token;
     private final CompletableFuture<Void> stop = new CompletableFuture<>();
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -44,6 +47,11 @@ final class RunningConsole implements AutoCloseable {
             throw new AssertionError("the console ended with status " + running.get());
         }
         address = URI.create(printed.toString(UTF_8).replaceAll("(?s).*(http://\\S+).*", "$1"));
+        String[] hint = printed.toString(UTF_8).strip().split(" TOKEN in ", 2);
+        token =
+                hint.length == 1
+                        ? address.getQuery().replace("token=", "")
+                        : Files.readString(Path.of(hint[1])).strip();
     }
 
     /** Repeats a request until its answer contains a text. */
@@ -51,7 +59,7 @@ final class RunningConsole implements AutoCloseable {
         List<String> answers = new ArrayList<>(List.of(""));
         HttpRequest request =
                 HttpRequest.newBuilder(address.resolve("/api/" + target))
-                        .header("Authorization", address.getQuery().replace("token=", "Bearer "))
+                        .header("Authorization", "Bearer " + token)
                         .build();
         Eventually.until(
                 target,

@@ -33,7 +33,6 @@ public record RippleRoutes(Mirror mirror, Commands commands) implements Feature 
     public void addTo(Routes routes) {
         routes.get("/api/ripple", this::ripple);
         routes.get("/api/ripple/starts", _ -> starts());
-        routes.events("writes", () -> new WriteFeed(mirror));
     }
 
     private Ripple ripple(Call call) {

@@ -1,4 +1,4 @@
-/** The routes and events of the view Ripple: the writes that a command sets off, in order. */
+/** The routes of the view Ripple: the writes that a command sets off, in order. */
 @NullMarked
 package io.jarnetes.console.ripple;
 

@@ -53,6 +53,7 @@ public final class Follower implements AutoCloseable {
         this.log = log;
         // Not a virtual thread: describing thousands of writes would hold a carrier.
         thread = Thread.ofPlatform().daemon().name("console-follower").unstarted(this::run);
+        thread.setUncaughtExceptionHandler((_, error) -> broke(error));
         thread.start();
     }
 
@@ -64,17 +65,21 @@ public final class Follower implements AutoCloseable {
             } catch (ReadException e) {
                 failed(e);
             } catch (RuntimeException e) {
-                log.error("The console can't follow etcd", "err", e);
-                mirror.report(
-                        Mirror.UNREACHABLE,
-                        e instanceof KeyIndex.FullException
-                                ? e.getMessage()
-                                : "the console failed; its log says why");
+                broke(e);
                 loadedAt = 0;
                 pause = LONG_PAUSE;
             }
             LockSupport.parkNanos(pause.toNanos());
         }
+    }
+
+    private void broke(Throwable e) {
+        log.error("The console can't follow etcd", "err", e);
+        mirror.report(
+                Mirror.UNREACHABLE,
+                e instanceof KeyIndex.FullException
+                        ? e.getMessage()
+                        : "the console failed; its log says why");
     }
 
     private void failed(ReadException e) {

@@ -22,7 +22,6 @@ final class Journal {
     private long valueBytes;
     private long base;
     private long head;
-    private long added;
 
     /** A change with its description. */
     static final class Entry {
@@ -65,7 +64,6 @@ final class Journal {
         nameChars += entry.nameChars();
         valueBytes += entry.change.valueBytes();
         head = entry.revision();
-        added++;
         while (entries.size() > MAX_WRITES || nameChars > MAX_NAME_CHARS) {
             Entry oldest = entries.remove();
             nameChars -= oldest.nameChars();
@@ -85,11 +83,6 @@ final class Journal {
 
     long head() {
         return head;
-    }
-
-    /** How many writes were ever added. */
-    long added() {
-        return added;
     }
 
     Deque<Entry> newestFirst() {

@@ -44,9 +44,8 @@ public final class Mirror {
      *
      * @param writes in order
      * @param oldest the first revision of which the journal has all writes
-     * @param before how many writes of this epoch came before these
      */
-    public record Excerpt(List<Write> writes, long oldest, long head, long epoch, long before) {}
+    public record Excerpt(List<Write> writes, long oldest, long head) {}
 
     public Mirror(Requests requests) {
         this.requests = requests;
@@ -211,11 +210,6 @@ public final class Mirror {
                         .takeWhile(entry -> entry.revision() >= from)
                         .map(entry -> entry.confirmedBy(requests))
                         .toList();
-        return new Excerpt(
-                writes.reversed(),
-                journal.base() + 1,
-                journal.head(),
-                epoch,
-                journal.added() - writes.size());
+        return new Excerpt(writes.reversed(), journal.base() + 1, journal.head());
     }
 }

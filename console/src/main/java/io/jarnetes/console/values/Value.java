@@ -71,7 +71,9 @@ public record Value(
     }
 
     private static long indents(JsonNode node, int depth) {
-        if (depth > MAX_DEPTH) {
+        // YAML is written by Go's rules, which have no numbers beyond float64.
+        if (depth > MAX_DEPTH
+                || (node.isNumber() && !Double.isFinite(node.numberValue().doubleValue()))) {
             return MAX_INDENTS;
         }
         long sum = depth;

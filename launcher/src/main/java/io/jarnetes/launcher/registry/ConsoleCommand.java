@@ -19,13 +19,13 @@ import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.commands.CommandName;
 import io.jarnetes.launcher.commands.OwnCommand;
 import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.text.Terminal;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +42,6 @@ public final class ConsoleCommand extends OwnCommand {
             its address. It finds etcd as `jarnetes registry` does, and runs until Ctrl-C.
             """;
 
-    private static final String ALL_ADDRESSES = "0.0.0.0";
-
     private final RegistrySource source = new RegistrySource(flags);
     private final Flag<String> snapshot =
             flags.string(
@@ -51,12 +49,8 @@ public final class ConsoleCommand extends OwnCommand {
                     "",
                     "A file of `etcdctl snapshot save` to show instead of a running etcd.");
     private final Flag<Integer> port =
-            flags.port("port", 0, "The page's port; without it, a free one.");
-    private final Flag<String> bindAddress =
-            flags.string(
-                    "bind-address",
-                    UpOptions.LOOPBACK,
-                    "0.0.0.0 in a container whose port is published on 127.0.0.1.");
+            flags.port("port", 0, "The page's port on 127.0.0.1; without it, a free one.");
+
     private final Flag<Boolean> readOnly =
             flags.bool(
                     "read-only", false, "Refuse changes to the cluster, and keep Secrets masked.");
@@ -64,7 +58,7 @@ public final class ConsoleCommand extends OwnCommand {
             flags.string(
                     "token-file",
                     "",
-                    "Keeps the address's token across restarts; it is created if it is missing.");
+                    "Keeps the address's token across restarts, and out of logs; it is created if it is missing.");
 
     public ConsoleCommand() {
         super("console", USAGE);
@@ -73,11 +67,10 @@ public final class ConsoleCommand extends OwnCommand {
     @Override
     protected int run(Invocation invocation, List<String> words) {
         flagsOnly(words);
-        InetSocketAddress address = address(invocation.env());
         if (snapshot.changed()) {
             StoredValues values = source.valuesOfFile();
             try (SnapshotReader file = open(snapshot.get())) {
-                ConsoleConfig config = config(invocation, address);
+                ConsoleConfig config = config(invocation);
                 serve(
                         invocation,
                         config,
@@ -91,7 +84,7 @@ public final class ConsoleCommand extends OwnCommand {
             RegistrySource.Source found = source.find(invocation.env());
             found.etcd().checkFiles();
             StoredValues values = found.values();
-            ConsoleConfig config = config(invocation, address);
+            ConsoleConfig config = config(invocation);
             serve(
                     invocation,
                     config,
@@ -118,10 +111,10 @@ public final class ConsoleCommand extends OwnCommand {
                 new StoreViews(store, config, Requests.NONE));
     }
 
-    private static void serve(
+    private void serve(
             Invocation invocation, ConsoleConfig config, Supplier<List<Feature>> features) {
         try (Console console = Console.start(config, features)) {
-            invocation.out().println("The console is at " + console.address());
+            invocation.out().println(announcement(console, invocation));
             invocation.out().flush();
             invocation.stop().join();
         } catch (IOException e) {
@@ -135,10 +128,18 @@ public final class ConsoleCommand extends OwnCommand {
         }
     }
 
-    private ConsoleConfig config(Invocation invocation, InetSocketAddress address) {
+    /** Output that isn't a terminal may be a log, so it gets the token only if no file has it. */
+    private String announcement(Console console, Invocation invocation) {
+        String line = "The console is at " + console.address();
+        return tokenFile.changed() && !Terminal.isInteractive(invocation)
+                ? line.replaceFirst("=.*", "=TOKEN") + " with the TOKEN in " + tokenFile.get()
+                : line;
+    }
+
+    private ConsoleConfig config(Invocation invocation) {
         try {
             return new ConsoleConfig(
-                    address,
+                    new InetSocketAddress(UpOptions.LOOPBACK, port.get()),
                     tokenFile.changed()
                             ? TokenFile.readOrCreate(Path.of(tokenFile.get()))
                             : Console.newToken(),
@@ -148,23 +149,6 @@ public final class ConsoleCommand extends OwnCommand {
         } catch (IOException | IllegalArgumentException e) {
             throw new UserException("--token-file: " + Sentence.of(e), e);
         }
-    }
-
-    private InetSocketAddress address(Map<String, String> env) {
-        String host = bindAddress.get();
-        if (!host.equals(UpOptions.LOOPBACK) && !(host.equals(ALL_ADDRESSES) && inContainer(env))) {
-            throw new UserException(
-                    "--bind-address %s: the console has no TLS, so it listens on 127.0.0.1, or in a container on 0.0.0.0; from another machine, forward its port with ssh -L"
-                            .formatted(host));
-        }
-        return new InetSocketAddress(host, port.get());
-    }
-
-    /** By the marks of Docker and Podman, and the variable that others set. */
-    private static boolean inContainer(Map<String, String> env) {
-        return Files.exists(Path.of("/.dockerenv"))
-                || Files.exists(Path.of("/run/.containerenv"))
-                || env.containsKey("container");
     }
 
     private static SnapshotReader open(String file) {
