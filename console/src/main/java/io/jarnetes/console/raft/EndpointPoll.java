@@ -16,6 +16,11 @@ final class EndpointPoll implements AutoCloseable {
     /** How long after its start a question may delay a page, which then gets the answer before. */
     private static final long WAIT_NANOS = Duration.ofMillis(200).toNanos();
 
+    /**
+     * After this a member is shown as silent, although a busy machine gives it longer to answer.
+     */
+    private static final long SILENT_NANOS = Duration.ofMillis(1500).toNanos();
+
     /** An answer that is older is never shown. */
     private static final long STALE_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -54,11 +59,17 @@ final class EndpointPoll implements AutoCloseable {
             askedNanos = now;
             question = CompletableFuture.supplyAsync(this::read, Thread::startVirtualThread);
         }
-        return patient || askedNanos - answeredNanos >= STALE_NANOS
-                ? question
-                : question.copy()
-                        .completeOnTimeout(
-                                last, askedNanos + WAIT_NANOS - now, TimeUnit.NANOSECONDS);
+        if (patient) {
+            return question;
+        }
+        long waited = now - askedNanos;
+        if (waited < SILENT_NANOS && askedNanos - answeredNanos < STALE_NANOS) {
+            return question.copy()
+                    .completeOnTimeout(last, WAIT_NANOS - waited, TimeUnit.NANOSECONDS);
+        }
+        Answer silent = new Answer(endpoint, last.id(), null, List.of(), "no answer");
+        return question.copy()
+                .completeOnTimeout(silent, SILENT_NANOS - waited, TimeUnit.NANOSECONDS);
     }
 
     private Answer read() {

@@ -60,8 +60,13 @@ final class Gate extends ChannelDuplexHandler {
     public void write(ChannelHandlerContext ctx, Object data, ChannelPromise written) {
         if (isClear() || !ctx.channel().isOpen()) {
             ctx.write(data, written);
-        } else {
+        } else if (link.mode() == Link.Mode.OPEN) {
             hold(ctx, data, written);
+        } else {
+            // A socket's buffer takes bytes although the cable is cut. Otherwise TLS would wait
+            // for its last alert to leave, and warn.
+            hold(ctx, data, ctx.newPromise());
+            written.trySuccess();
         }
     }
 

@@ -38,7 +38,8 @@ class LinkTest {
         assertThat(channel.writeInbound("a", "b")).isFalse();
         ChannelFuture written = channel.writeAndFlush("c");
         pass(60_000);
-        assertThat(written.isDone()).isFalse();
+        assertThat(written.isSuccess()).isTrue();
+        assertThat(channel.outboundMessages()).isEmpty();
         set(Link.Mode.OPEN, 0);
         assertThat(channel.inboundMessages()).containsExactly("a", "b");
         assertThat(channel.outboundMessages()).containsExactly("c");
@@ -60,7 +61,7 @@ class LinkTest {
 
     @Test
     void tooManyHeldBytesCloseTheConnectionAndAreFreed() {
-        set(Link.Mode.HELD, 0);
+        set(Link.Mode.OPEN, 200);
         ChannelFuture written = channel.writeAndFlush("lost");
         ByteBuf large = Unpooled.buffer((int) Link.MAX_HELD_BYTES);
         channel.writeInbound(large);
