@@ -101,6 +101,13 @@ public final class OwnFlags {
         return flags.string("data-dir", UpOptions.DATA_DIR, usage);
     }
 
+    /** The words by which a command in the current folder names this data directory. */
+    public static List<String> naming(Path dataDir) {
+        return dataDir.equals(Path.of(UpOptions.DATA_DIR).toAbsolutePath())
+                ? List.of()
+                : List.of("--data-dir", dataDir.toString());
+    }
+
     /** The absolute path of a directory that a flag names. */
     public static Path directory(Flag<String> flag) {
         if (flag.get().isEmpty()) {

@@ -8,6 +8,7 @@ import io.jarnetes.console.ConsoleConfig;
 import io.jarnetes.console.TokenFile;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.commands.CommandName;
+import io.jarnetes.launcher.commands.OwnFlags;
 import io.jarnetes.launcher.components.Components;
 import io.jarnetes.launcher.components.EtcdMembers;
 import io.jarnetes.launcher.directory.DataDirectory;
@@ -116,7 +117,7 @@ public final class UpConsole {
 
     private Console start(Path dir, ConsoleConfig config, Probe probe) throws IOException {
         // In a lab, etcdctl's variables lead to the cluster, and our path would be wrong.
-        List<String> registryFlags = inLab ? List.of() : List.of("--data-dir", dir.toString());
+        List<String> registryFlags = inLab ? List.of() : OwnFlags.naming(dir);
         return Console.start(config, () -> UpFeatures.of(dir, registryFlags, probe, config));
     }
 

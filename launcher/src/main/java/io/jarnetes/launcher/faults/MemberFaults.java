@@ -7,6 +7,7 @@ import io.jarnetes.base.probe.ProbeEvent;
 import io.jarnetes.base.probe.Tap;
 import io.jarnetes.etcd.server.probe.MemberProbe;
 import io.jarnetes.launcher.ComponentStatus;
+import io.jarnetes.launcher.commands.OwnFlags;
 import io.jarnetes.launcher.components.Components;
 import io.jarnetes.launcher.components.EtcdMembers;
 import io.jarnetes.launcher.directory.FaultFile;
@@ -76,7 +77,9 @@ public final class MemberFaults implements Probe {
     @Override
     public String command(MemberAction action, String member) {
         String words = (action.word() + " " + member).strip();
-        return "%s member %s --data-dir %s".formatted(program, words, Shell.quoted(dir.toString()));
+        return "%s member %s %s"
+                .formatted(program, words, Shell.line(OwnFlags.naming(dir)))
+                .strip();
     }
 
     @Override

@@ -175,8 +175,7 @@ class MemberFaultsTest {
 
     @Test
     void aCutLeaderIsReplacedAndCatchesUp() throws Exception {
-        assertThat(act("cut", leader))
-                .isEqualTo("jarnetes member cut " + leader + " --data-dir " + data);
+        assertThat(act("cut", leader)).isEqualTo("jarnetes member cut " + leader);
         awaitAnotherLeader();
         put(follower, "cut");
         String read = etcdctlAt(leader) + "get cut --consistency=s --command-timeout=50s";

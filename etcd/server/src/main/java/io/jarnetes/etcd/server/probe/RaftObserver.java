@@ -86,14 +86,16 @@ public final class RaftObserver {
         }
         SoftState soft = node.softState();
         HardState hard = node.hardState();
+
+        long now = System.nanoTime();
+        boolean newTerm = hard.term() != lastHard.term();
+        if (newTerm || !soft.equals(lastSoft)) {
+            probe.emit(
+                    new ProbeEvent.RoleChanged(
+                            now, probe.name(), role(soft), hard.term(), soft.lead()));
+        }
+        // The first look reports only the role, from which a replay starts.
         if (lastSoft != null) {
-            long now = System.nanoTime();
-            boolean newTerm = hard.term() != lastHard.term();
-            if (newTerm || !soft.equals(lastSoft)) {
-                probe.emit(
-                        new ProbeEvent.RoleChanged(
-                                now, probe.name(), role(soft), hard.term(), soft.lead()));
-            }
             if (hard.vote() != 0 && (newTerm || hard.vote() != lastHard.vote())) {
                 probe.emit(new ProbeEvent.Voted(now, probe.name(), hard.term(), hard.vote()));
             }

@@ -63,6 +63,7 @@ class LinkTest {
     void tooManyHeldBytesCloseTheConnectionAndAreFreed() {
         set(Link.Mode.OPEN, 200);
         ChannelFuture written = channel.writeAndFlush("lost");
+        set(Link.Mode.HELD, 0);
         ByteBuf large = Unpooled.buffer((int) Link.MAX_HELD_BYTES);
         channel.writeInbound(large);
         assertThat(channel.isOpen()).isFalse();
