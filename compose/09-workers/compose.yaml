@@ -9,6 +9,8 @@ x-worker-image: &worker-image
   pull_policy: never
   environment:
     OFFLINE: ${OFFLINE:-false}
+    # The control plane has routes to the Pods.
+    POD_PROXY: "false"
   # `docker compose logs worker-1` shows what would otherwise fill the screen.
   attach: false
   logging:

@@ -8,7 +8,7 @@ FROM ${JARNETES_BASE} AS system
 RUN apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
       busybox-static ca-certificates catatonit containerd containernetworking-plugins curl \
-      iproute2 iptables mount procps runc \
+      iproute2 iptables mount procps runc socat \
  && find /usr/lib/cni -type f | grep -vE '/(bridge|host-local|loopback|portmap|ptp)$' | xargs rm \
  && rm -rf /usr/bin/containerd-shim /usr/bin/containerd-shim-runc-v1 /var/lib/apt/lists/* /var/cache/apt/*
 
@@ -41,7 +41,7 @@ RUN mkdir -p /etc/containerd /etc/cni/net.d /etc/kubelet.conf.d /var/etc/kuberne
  && mv /opt/worker/containerd.toml /etc/containerd/config.toml \
  && mv /opt/worker/kubelet.conf /etc/kubelet.conf.d/10-container.conf
 # With the variable `container`, containerd loads no AppArmor profile into the host's kernel.
-ENV container=docker CONTAINERD_NAMESPACE=k8s.io \
+ENV container=docker CONTAINERD_NAMESPACE=k8s.io OFFLINE=false POD_PROXY=true \
     POD_RANGE=10.200.0.0/16 SERVICE_RANGE=10.0.0.0/24 CLUSTER_DNS=10.0.0.10
 HEALTHCHECK --interval=3s --timeout=60s --start-period=10m --retries=20 CMD ["worker", "health"]
 ENTRYPOINT ["catatonit", "--", "worker"]

@@ -31,13 +31,17 @@ public final class WorkerLab implements AutoCloseable {
             NODE_PORT=%d
             """;
 
-    /** Docker would pass unknown names on to the host's resolver. No route leads to this one. */
-    private static final String NO_RESOLVER =
+    /**
+     * Docker would pass unknown names on to the host's resolver. No route leads to this one. The
+     * API server reaches the Pods of worker-2 as with {@code up --workers}, so that both ways are
+     * tested.
+     */
+    private static final String OVERRIDE =
             """
             services:
               network: {dns: 192.0.2.1}
               worker-1: {dns: 192.0.2.1}
-              worker-2: {dns: 192.0.2.1}
+              worker-2: {dns: 192.0.2.1, environment: [POD_PROXY=true]}
             """;
 
     private final Path folder;
@@ -70,7 +74,7 @@ public final class WorkerLab implements AutoCloseable {
                     folder.resolve("compose.yaml"),
                     Files.readString(LABS.resolve("09-workers/compose.yaml"))
                             .replace("context: ..", "context: " + LABS));
-            Files.writeString(folder.resolve("compose.override.yaml"), NO_RESOLVER);
+            Files.writeString(folder.resolve("compose.override.yaml"), OVERRIDE);
             Files.writeString(
                     folder.resolve(".env"), VARIABLES.formatted(TestPorts.take(5).toArray()));
             // The control plane runs as the folder's owner, and users aren't root.
