@@ -3,6 +3,8 @@ package io.jarnetes.launcher.workers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.launcher.Tools;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -87,19 +89,40 @@ class WorkerFailuresTest {
     }
 
     @Test
-    void anExecEndsWhenItsWorkerIsKilled() throws Exception {
+    void aKilledWorkerEndsItsExecAndReturnsAtAnotherAddress() throws Exception {
         String command = pods.kubectl("exec victim -- sh -c 'touch /tmp/begun; sleep 1d'");
         var exec = CompletableFuture.supplyAsync(() -> lab.tools().run(command));
         pods.until("exec victim -- ls /tmp", "begun");
         assertThat(exec).isNotDone();
+        String address = lab.compose("exec -T worker-2 hostname -i");
         lab.compose("kill worker-2");
         try {
             exec.get(3, TimeUnit.MINUTES);
         } finally {
-            lab.compose("start worker-2");
+            startAtAnotherAddress(address);
         }
         awaitRecovery();
         pods.until("get --raw /api/v1/namespaces/failures/pods/victim:8080/proxy/", "victim\n");
+    }
+
+    /**
+     * Docker hands out the lowest free address, so other containers take those up to the old one.
+     */
+    private void startAtAnotherAddress(String old) {
+        List<String> others = new ArrayList<>();
+        String run =
+                "docker run -d --network %s_default jarnetes-worker /bin/sleep 1h 2> /dev/null";
+        try {
+            do {
+                assertThat(others).hasSizeLessThan(10);
+                others.add(lab.tools().ok(run.formatted(lab.folder().getFileName())).strip());
+            } while (!lab.tools()
+                    .ok("docker exec " + others.getLast() + " hostname -i")
+                    .equals(old));
+        } finally {
+            lab.compose("start worker-2");
+            lab.tools().ok("docker rm --force " + String.join(" ", others));
+        }
     }
 
     @Test
