@@ -44,6 +44,10 @@ public record Value(
         if (pair == null || stored == null) {
             return NONE;
         }
+        if (stored.length == 0 || (stored[0] > ' ' && stored[0] != '{' && stored[0] != 'k')) {
+            // Neither JSON nor "k8s". The decoder would find that out by an exception for each key.
+            return of(pair.key(), new Content("text", null, stored));
+        }
         try {
             return of(pair.key(), values.read(KeyText.decoded(pair.key()), stored));
         } catch (StorageException e) {

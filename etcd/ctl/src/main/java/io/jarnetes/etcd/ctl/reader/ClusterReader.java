@@ -28,7 +28,10 @@ public final class ClusterReader implements StoreReader {
     private static final int PAGE_KEYS = 20_000;
 
     /** After this long, another member is preferred to a silent one. */
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration PATIENCE = Duration.ofMillis(1500);
+
+    /** Long enough for the next polls to prefer another member, if this one has stopped. */
+    private static final Duration FIRST_TRY = Duration.ofSeconds(3);
 
     /** After this long, a silent member counts as gone. */
     private static final Duration SILENCE = Duration.ofSeconds(4);
@@ -105,9 +108,7 @@ public final class ClusterReader implements StoreReader {
     private RangeResponse range(RangeRequest.Builder request) {
         if (members.size() > 1) {
             try {
-                // A second longer than it takes to prefer another member, if this one has stopped.
-                return best().member()
-                        .call(Methods.range(), request.build(), PATIENCE.plusSeconds(1));
+                return best().member().call(Methods.range(), request.build(), FIRST_TRY);
             } catch (ReadException e) {
                 if (e.reason() != ReadException.Reason.UNAVAILABLE) {
                     throw e;
@@ -162,7 +163,7 @@ public final class ClusterReader implements StoreReader {
                                 Method.read(
                                         "Lease/LeaseTimeToLive", LeaseTimeToLiveResponse.parser()),
                                 LeaseTimeToLiveRequest.newBuilder().setID(id).build(),
-                                Load.stretch(PATIENCE));
+                                Load.stretch(FIRST_TRY));
         return new LeaseTime(lease.getTTL(), lease.getGrantedTTL());
     }
 
