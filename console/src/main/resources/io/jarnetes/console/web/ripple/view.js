@@ -22,7 +22,9 @@ const PAGE_WRITES = 120;
  * @param {ViewProps} props
  */
 export function RippleView(props) {
-  const starts = useQuery("ripple/starts", {}, { version: props.state.revision });
+  const { revision, caughtUp, status } = props.state;
+const starts = useQuery("ripple/starts", {}, { version: `${revision} ${caughtUp}` });
+if (!starts.data && !caughtUp && status !== "unreachable") return h(Empty, { icon: "clock", title: t("status.loading") });
   return whenLoaded(starts, ({ writes }) => h(Ripple, { ...props, starts: writes }));
 }
 

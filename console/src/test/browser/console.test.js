@@ -1,0 +1,18 @@
+import { after, describe } from "node:test";
+import { access } from "./access.js";
+import { lessons } from "./lessons.js";
+import { raft } from "./raft.js";
+import { registry } from "./registry.js";
+import { ripple } from "./ripple.js";
+import { shell } from "./shell.js";
+import { standalone } from "./standalone.js";
+import { openWorkshop } from "./support/workshop.js";
+
+const workshop = await openWorkshop();
+
+// One flat suite, as hack/test adds up the counts of all suites. Raft's faults come last.
+describe("the console in Chromium", () => {
+  after(workshop.close);
+  for (const scenarios of [ripple, registry, lessons, shell, access, standalone, raft])
+    scenarios(workshop);
+});

@@ -1,0 +1,38 @@
+import assert from "node:assert/strict";
+import { scenariosIn } from "./support/scenario.js";
+
+/** @param {import("./support/workshop.js").Workshop} workshop */
+export function lessons(workshop) {
+  const { cluster, tab, page } = workshop;
+  const scenario = scenariosIn(tab);
+
+  scenario("A lesson's check says why it doesn't hold, until the step is done", async () => {
+    await tab.visit("lessons");
+    await tab.click("main nav a", /^1\D/);
+    const selector = '.block:has-text("etcdctl put foo again")';
+    const block = await tab.see(selector);
+    await cluster.put("foo", "<b>wrong</b>");
+    await tab.press("Check this step", block);
+    await tab.see(".check", /Not yet.*<b>wrong<\/b>/);
+    await cluster.shell(await tab.copy(`${selector} .command:has-text("put foo again") button`));
+    await tab.press("Check this step", block);
+    await tab.see(".check", /Done$/);
+    await tab.click(".top a", "Registry");
+    await tab.click(".top a", "Lessons");
+    await tab.see(".check", "Passed earlier");
+    assert.ok(await page.locator(".scroll:has(.lesson)").evaluate((pane) => pane.scrollTop > 0));
+  });
+
+  scenario("Every lesson opens in both languages", async () => {
+    for (const [lang, goal] of Object.entries({ "zh-TW": "目標", en: "Goal" })) {
+      await tab.visit("lessons", { lang });
+      await tab.see(".lesson table");
+      const count = (await page.locator("main nav a").count()) - 1;
+      assert.ok(count >= 13);
+      for (let number = 1; number <= count; number++) {
+        await tab.click(".lesson > .button");
+        await tab.see(".lesson", new RegExp(`^${number}\\. \\D.*${goal}`));
+      }
+    }
+  });
+}

@@ -1,0 +1,56 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { Tab } from "./support/browser.js";
+import { scenariosIn } from "./support/scenario.js";
+
+/** @param {import("./support/workshop.js").Workshop} workshop */
+export function shell(workshop) {
+  const { browser, cluster, tab, page } = workshop;
+  const scenario = scenariosIn(tab);
+
+  scenario("A copied address shows the same to another browser, in its language", async () => {
+    const rev = String(await cluster.put("shared", "then"));
+    await cluster.put("shared", "now");
+    await tab.visit("registry", { key: "shared", rev });
+    await tab.see(".code", "then");
+    const { search, hash } = new URL(await tab.copy('[title="Copy this view\'s address"]'));
+    assert.equal(search, "");
+    const other = await Tab.open(browser, cluster.address + hash, { locale: "zh-TW" });
+    await other.see(".code", "then");
+    await other.see("button", "回到現在");
+    await other.close();
+  });
+
+  scenario("Language and theme are kept", async () => {
+    const background = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
+    const light = await background();
+    await tab.press("Switch between light and dark");
+    await tab.press("繁體中文");
+    await page.goto(new URL(cluster.address).origin);
+    await tab.see(".status", "即時");
+    assert.notEqual(await background(), light);
+    await tab.press("English");
+    await tab.press("Switch between light and dark");
+    assert.equal(await background(), light);
+  });
+
+  scenario("Wrong addresses say what to do", async () => {
+    await tab.visit("constructor");
+    await tab.see(".empty", "no such view");
+    await tab.visit("lessons", { id: "../../pom" });
+    await tab.see(".empty", "Start this view over");
+    await tab.visit("raft", { replay: "999999999" });
+    await tab.see(".empty", "no longer kept");
+    await tab.visit("registry", { rev: "999999999" });
+    await tab.see(".empty", "doesn't exist yet");
+    await tab.click("a", "Start this view over");
+    await tab.see(".tree button", "/registry/");
+  });
+
+  scenario("The page runs the version of Preact that tsc checks it against", async () => {
+    const { devDependencies } = JSON.parse(
+      readFileSync(new URL("../../../package.json", import.meta.url), "utf8"),
+    );
+    assert.ok((await page.content()).includes(`/preact/${devDependencies.preact}/`));
+  });
+}

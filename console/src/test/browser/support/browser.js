@@ -1,0 +1,141 @@
+import { execFileSync } from "node:child_process";
+import { chromium } from "playwright-core";
+
+/** @import { Browser, BrowserContextOptions, Locator, Page } from "playwright-core" */
+
+/** Only a broken page takes this long, even on a busy machine. */
+const PATIENCE_MILLIS = 90_000;
+
+export function launch() {
+  return chromium.launch({
+    executablePath: execFileSync("sh", ["-c", 'command -v "${CHROMIUM:-chromium}"'], {
+      encoding: "utf8",
+    }).trim(),
+    args: [
+      "--disable-gpu",
+      "--disable-quic",
+      "--disable-lcd-text",
+      "--no-proxy-server",
+      "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
+    ],
+  });
+}
+
+/** A browser's tab with a projector's size, in a user's words. */
+export class Tab {
+  /**
+   * Exceptions, dialogs and violations of the content security policy.
+   *
+   * @type {string[]}
+   */
+  problems = [];
+
+  /**
+   * @param {Browser} browser
+   * @param {string} address
+   * @param {BrowserContextOptions} [options]
+   */
+  static async open(browser, address, options) {
+    const context = await browser.newContext({
+      viewport: { width: 1280, height: 720 },
+      locale: "en",
+      permissions: ["clipboard-read", "clipboard-write"],
+      ...options,
+    });
+    context.setDefaultTimeout(PATIENCE_MILLIS);
+    const tab = new Tab(await context.newPage());
+    await tab.page.goto(address);
+    return tab;
+  }
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.page = page;
+    page.on("pageerror", (error) => this.problems.push(error.stack ?? error.message));
+    page.on("dialog", (dialog) => {
+      this.problems.push(dialog.message());
+      return dialog.dismiss();
+    });
+    page.on("console", (message) => {
+      if (/Content Security|Trusted/i.test(message.text())) this.problems.push(message.text());
+    });
+  }
+
+  /**
+   * @param {string} view
+   * @param {Record<string, string>} [params]
+   */
+  async visit(view, params) {
+    await this.page.evaluate(
+      (hash) =>
+        new Promise((done) => {
+          location.hash = hash;
+          requestAnimationFrame(done);
+        }),
+      `/${view}?${new URLSearchParams(params)}`,
+    );
+  }
+
+  /**
+   * Waits for an element with a text.
+   *
+   * @param {string} selector
+   * @param {string | RegExp} [hasText]
+   */
+  async see(selector, hasText) {
+    const found = this.page.locator(selector, { hasText }).first();
+    await found.waitFor();
+    return found;
+  }
+
+  /**
+   * @param {string} selector
+   * @param {string | RegExp} [hasText]
+   */
+  seeNo(selector, hasText) {
+    return this.page.locator(selector, { hasText }).first().waitFor({ state: "detached" });
+  }
+
+  /**
+   * @param {string} selector
+   * @param {string | RegExp} [hasText]
+   */
+  click(selector, hasText) {
+    return this.page.locator(selector, { hasText }).first().click();
+  }
+
+  /**
+   * @param {string} name a button's
+   * @param {Page | Locator} [within]
+   */
+  press(name, within = this.page) {
+    return within.getByRole("button", { name, exact: true }).click();
+  }
+
+  /**
+   * @param {string} selector a button that copies
+   * @returns {Promise<string>} the clipboard
+   */
+  async copy(selector) {
+    await this.page.locator(selector).first().locator("svg").click();
+    await this.see(selector, "Copied");
+    return this.page.evaluate(() => navigator.clipboard.readText());
+  }
+
+  /** @param {string} name */
+  member(name) {
+    return this.page.getByRole("article", { name });
+  }
+
+  /**
+   * @param {string} role
+   * @returns {Promise<string>} a member's name
+   */
+  async whoIs(role) {
+    return (await this.see(`.member:has(.badge:text-is("${role}")) h2`)).innerText();
+  }
+
+  close() {
+    return this.page.context().close();
+  }
+}
