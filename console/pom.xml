@@ -13,10 +13,11 @@
 
   <dependencies>
     <dependency>
-      <!-- index.html and package.json name the same version. -->
+      <!-- index.html and package.json name the same version. Of the newer WebJars, 10.28.0 loses
+           rows of keyed lists, and 10.27.2 can mistake parsed JSON for an element. -->
       <groupId>org.webjars.npm</groupId>
       <artifactId>preact</artifactId>
-      <version>10.28.0</version>
+      <version>10.26.4</version>
     </dependency>
     <dependency>
       <groupId>org.commonmark</groupId>

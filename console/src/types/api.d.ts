@@ -13,7 +13,7 @@ declare namespace Api {
     oldest: number;
     keys: number;
     epoch: number;
-caughtUp: boolean;
+    caughtUp: boolean;
   }
   /** Lines that do the same as the request, quoted for the shell, the best first. */
   interface Commands {

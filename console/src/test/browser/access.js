@@ -53,8 +53,11 @@ export function access(workshop) {
       await once(server.listen(0, "127.0.0.1").unref(), "listening");
       const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
       const other = await page.context().newPage();
-      await other.goto(`http://${host}:${port}`);
-      assert.match(other.frames()[1]?.url() ?? "", /^chrome-error:/);
+      const [framing] = await Promise.all([
+        other.waitForEvent("requestfailed"),
+        other.goto(`http://${host}:${port}`),
+      ]);
+      assert.equal(framing.failure()?.errorText, "net::ERR_BLOCKED_BY_RESPONSE");
       const proof = await page.evaluate(() => localStorage.getItem("proof"));
       await assert.rejects(
         other.evaluate(

@@ -23,7 +23,12 @@ export function raft(workshop) {
     await tab.see(".verdict", "2 of 3 members");
     await tab.see(".log .applied");
     await page.locator(".packet").first().waitFor({ state: "attached" });
-    await cluster.put("replayed", "1");
+    for (let round = 0; round < 3; round++) {
+      const oldest = await (await tab.see(".log .applied")).getAttribute("title");
+      await cluster.fill("log/", 200);
+      await tab.seeNo(`.log [title="${oldest}"]`);
+      assert.equal(await page.locator(".log li").count(), 3 * 10);
+    }
     await tab.click("a", "Replay the last write");
     await tab.click(".replay .row", "MsgAppResp");
     await tab.see(".packet", "AppResp");

@@ -126,6 +126,7 @@ export function registry(workshop) {
       "--field-manager=<img src=y>",
     );
     await tab.visit("ripple");
+    await tab.click(".write", name);
     await tab.see("h1", name);
     await tab.click(".facts a");
     await tab.see(".key", name);

@@ -30,6 +30,7 @@ export function ripple(workshop) {
   scenario("Ripple shows a write's measured way, or says that it wasn't observed", async () => {
     await tab.visit("ripple");
     await cluster.shell("kubectl create configmap measured");
+    await tab.click(".write", "ConfigMap measured");
     await tab.see("h1", "ConfigMap measured");
     await tab.click(".tab", "Way through Raft");
     for (const step of [
@@ -49,6 +50,7 @@ export function ripple(workshop) {
     await cluster.shell("kubectl create configmap family");
     await cluster.put("stranger", "1");
     await tab.visit("ripple");
+    await tab.click(".write", "ConfigMap family");
     await tab.see("h1", "ConfigMap family");
     await tab.see(".write", "stranger");
     await tab.see(".panel-foot", "Leases folded");

@@ -10,7 +10,8 @@ export function standalone(workshop) {
   scenario("A read-only console shows commands, keeps Secrets masked, and reconnects", async () => {
     const command = ["console", "--read-only", "--token-file", "token"];
     const first = await cluster.serve(...command);
-    const guest = await Tab.open(browser, `${first.address}#/raft`);
+    const token = (await cluster.run("cat", "token")).trim();
+    const guest = await Tab.open(browser, `${first.address.replace("TOKEN", token)}#/raft`);
     await guest.see(".badge", "Read-only");
     await guest.see(".notice", "run in other processes");
     await (await guest.see("button[aria-disabled=true]", "Make leader")).focus();

@@ -117,7 +117,7 @@ export class Tab {
    * @returns {Promise<string>} the clipboard
    */
   async copy(selector) {
-    await this.page.locator(selector).first().locator("svg").click();
+    await this.page.locator(selector).first().click();
     await this.see(selector, "Copied");
     return this.page.evaluate(() => navigator.clipboard.readText());
   }

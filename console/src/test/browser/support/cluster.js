@@ -31,8 +31,8 @@ export class Cluster {
 
   async start() {
     await this.serve("up", "--ephemeral-ports");
-// Where its output is not a terminal, `up` leaves out the token.
-this.address = readFileSync(join(this.folder, "jarnetes-data/console.url"), "utf8").trim();
+    // Where its output is not a terminal, `up` leaves out the token.
+    this.address = readFileSync(join(this.folder, "jarnetes-data/console.url"), "utf8").trim();
     const exports = await this.run(JARNETES, "env", "--wait", "300");
     this.#env = JSON.parse(await this.shell(`${exports}\nnode -p 'JSON.stringify(process.env)'`));
     const [ca, cert, key] = ["CACERT", "CERT", "KEY"].map((name) =>

@@ -8,6 +8,9 @@ try {
     "kubectl create deployment first --image=nginx; kubectl rollout status deployment first; kubectl delete deployment first --cascade=foreground",
   );
   await watchDeployment(workshop);
+  // The newest start, since a fast machine counts the deletion as part of the latest command.
+  await page.getByLabel("Start at").selectOption({ index: 2 });
+  await tab.see("h1", "Deployment web");
   await tab.click(".tab", "Way through Raft");
   await tab.see(".way li", "responds");
   await page.screenshot({ path: process.argv[2] });

@@ -43,5 +43,5 @@ export function formatTime(epochMillis) {
 
 /** @param {number} millis */
 export function formatMillis(millis) {
-  return millis < 1000 ? `${millis.toFixed(1)} ms` : `${(millis / 1000).toFixed(2)} s`;
+  return millis < 10_000 ? `${millis.toFixed(1)} ms` : `${(millis / 1000).toFixed(2)} s`;
 }

@@ -5,6 +5,7 @@ import { linkWith } from "../core/route.js";
 import { moveByArrows } from "../ui/controls.js";
 import { Icon } from "../ui/icon.js";
 import { describeEvent } from "./describe.js";
+import { isRoutine } from "./recording.js";
 import { Stage, isAway } from "./stage.js";
 
 /** @import { Recording } from "./recording.js" */
@@ -70,7 +71,8 @@ function startOfLastWrite(events) {
 }
 
 /**
- * Folds the traffic: one message of each type is under way from one member to another.
+ * Folds the traffic: from one member to another, a message and an answer are under way, beside
+ * heartbeats. More labels would cover each other; the replay has them all.
  *
  * @param {Api.RaftEvent[]} events
  * @param {Api.Member[]} members
@@ -84,7 +86,8 @@ function useFlights(events, members) {
       if (until < now) flying.delete(route);
     }
     for (const flight of events.flatMap((event) => flightsOf(event, away))) {
-      const route = `${flight.from} ${flight.to} ${flight.event.message}`;
+      const { from, to, event } = flight;
+      const route = [from, to, isRoutine(event), event.message.endsWith("Resp")].join();
       if (!flying.has(route)) flying.set(route, { ...flight, until: now + FLIGHT_MILLIS });
     }
     return [...flying.values()];

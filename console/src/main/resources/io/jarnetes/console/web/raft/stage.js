@@ -27,15 +27,13 @@ export function Stage({ members, flights, slow }) {
   const top = -125 * spread - margin;
   const height = Math.max(top + margin, ...placed.map(({ y }) => y)) + margin - top;
   const wires = placed.flatMap((a, index) =>
-    placed
-      .slice(index + 1)
-      .map((b) =>
-        h("path", {
-          class: "wire",
-          d: `M${a.x} ${a.y}L${b.x} ${b.y}`,
-          "data-broken": isAway(a.member) || isAway(b.member),
-        }),
-      ),
+    placed.slice(index + 1).map((b) =>
+      h("path", {
+        class: "wire",
+        d: `M${a.x} ${a.y}L${b.x} ${b.y}`,
+        "data-broken": isAway(a.member) || isAway(b.member),
+      }),
+    ),
   );
   const packets = flights.map((flight) => {
     const [from, to] = [flight.from, flight.to].map((name) =>
@@ -78,7 +76,7 @@ function Disc({ member, x, y }) {
  */
 function Packet({ flight: { event, lost }, from, to }) {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
-  const aside = 12 / Math.hypot(dx, dy);
+  const aside = (isRoutine(event) ? 0 : 17) / Math.hypot(dx, dy);
   /** @param {number} part */
   const at = (part) => `${from.x + dx * part - dy * aside}px ${from.y + dy * part + dx * aside}px`;
   const label = event.message.replace(/^Msg/, "") + (lost || event.reject ? " ×" : "");

@@ -27,7 +27,7 @@ export default /** @satisfies {Texts} */ ({
   value: ["Value", "值"],
   raw: ["Raw bytes", "原始位元組"],
   history: ["History", "歷史"],
-  createdAt: ["Created at", "建立於"],
+  createdAt: ["Create revision", "建立時的 revision"],
   version: ["Version", "版本"],
   bytes: ["Bytes", "位元組"],
   lease: ["Lease", "Lease"],

@@ -1,12 +1,12 @@
 import { h } from "preact";
 import { t } from "../core/language.js";
-import { Mark, authorOf, titleOf, writeId } from "../values/writes.js";
+import { Mark, authorOf, isMinor, titleOf, writeId } from "../values/writes.js";
 
 /** @type {Api.Lane[]} */
 const ORDER = ["client", "apiserver", "controllers", "scheduler", "nodes", "etcd", "unknown"];
 /** These are there before their first write, so the picture doesn't jump while it grows. */
 const USUAL = ["client", "controllers", "scheduler", "nodes"];
-const FEWEST_COLUMNS = 12;
+const FEWEST_COLUMNS = 24;
 
 /**
  * Writes from left to right, on a lane for each author. The line shows their order, not their
@@ -20,27 +20,21 @@ export function Lanes({ writes, chosen, hrefOf }) {
     ...(writes.some(({ object }) => object) ? USUAL : []),
   ]);
   const lanes = ORDER.filter((lane) => used.has(lane));
-  const rows = writes.map(({ author }) => lanes.indexOf(author.lane));
-  const columns = Math.max(FEWEST_COLUMNS, writes.length);
-  const d = rows
-    .map((row, x) =>
-      x === 0 ? `M0 ${row}` : `C${x - 0.3} ${rows[x - 1]} ${x - 0.7} ${row} ${x} ${row}`,
-    )
-    .join("");
-  const beats = writes.map((write, x) =>
-    h(
-      "a",
-      {
-        key: writeId(write),
-        class: "beat",
-        style: { "--row": rows[x] },
-        href: hrefOf(write),
-        tabIndex: -1,
-        title: `${write.revision} · ${titleOf(write)} · ${authorOf(write)}`,
-        "aria-current": write === chosen,
-      },
-      h(Mark, { write }),
-    ),
+  let taken = 0;
+  const places = writes.map((write) => {
+    const span = isMinor(write) ? 1 : 2;
+    taken += span;
+    return { write, span, x: taken - span / 2, y: lanes.indexOf(write.author.lane) };
+  });
+  const columns = Math.max(FEWEST_COLUMNS, taken);
+  const d = curveThrough(places);
+  const beats = places.map((place) =>
+    h(Beat, {
+      ...place,
+      key: writeId(place.write),
+      href: hrefOf(place.write),
+      current: place.write === chosen,
+    }),
   );
   return h(
     "div",
@@ -58,11 +52,32 @@ export function Lanes({ writes, chosen, hrefOf }) {
         { class: "beats", style: { "--columns": columns, "--rows": lanes.length } },
         h(
           "svg",
-          { viewBox: `-0.5 -0.5 ${columns} ${lanes.length}`, preserveAspectRatio: "none" },
+          { viewBox: `0 -0.5 ${columns} ${lanes.length}`, preserveAspectRatio: "none" },
           h("path", { d }),
         ),
         beats,
       ),
     ),
+  );
+}
+
+/** @param {{ x: number, y: number }[]} points */
+function curveThrough(points) {
+  return points
+    .map(({ x, y }, index) => {
+      const before = points[index - 1];
+      return before ? `C${x} ${before.y} ${before.x} ${y} ${x} ${y}` : `M${x} ${y}`;
+    })
+    .join("");
+}
+
+/** @param {{ write: Api.Write, span: number, y: number, href: string, current: boolean }} props */
+function Beat({ write, span, y, href, current }) {
+  const title = `${write.revision} · ${titleOf(write)} · ${authorOf(write)}`;
+  const style = { "--row": y, "--span": span };
+  return h(
+    "a",
+    { class: "beat", style, href, title, tabIndex: -1, "aria-current": current },
+    h(Mark, { write }),
   );
 }

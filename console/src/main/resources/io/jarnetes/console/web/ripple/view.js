@@ -23,8 +23,9 @@ const PAGE_WRITES = 120;
  */
 export function RippleView(props) {
   const { revision, caughtUp, status } = props.state;
-const starts = useQuery("ripple/starts", {}, { version: `${revision} ${caughtUp}` });
-if (!starts.data && !caughtUp && status !== "unreachable") return h(Empty, { icon: "clock", title: t("status.loading") });
+  const starts = useQuery("ripple/starts", {}, { version: `${revision} ${caughtUp}` });
+  if (!starts.data && !caughtUp && status !== "unreachable")
+    return h(Empty, { icon: "clock", title: t("status.loading") });
   return whenLoaded(starts, ({ writes }) => h(Ripple, { ...props, starts: writes }));
 }
 
@@ -135,5 +136,6 @@ function Totals({ ripple: { writes, noise, omitted }, forward }) {
     /** @type {const} */ (["created", "changed", "deleted"]).map((name) =>
       h("span", { class: "legend" }, h(Icon, { name }), t(`event.${name}`)),
     ),
+    h("span", { class: "legend" }, h(Icon, { name: "ring" }), "Event"),
   );
 }

@@ -86,7 +86,7 @@ function Way({ write: { key, revision } }) {
 
 /** @param {{ step: Api.Step, leader: string | null, begin: number, end: number }} props */
 function Step({ step: { step, who, peer, count, millis, inferred }, leader, begin, end }) {
-  const what = t(`step.${step}`, { peer: peer?.replace(/^system:/, ""), count });
+  const what = t(`step.${step}`, { peer: peer?.replace(/^system:(kube-)?/, ""), count });
   const server = who === "kube-apiserver";
   const style = { left: `${(100 * begin) / end}%`, width: `${(100 * (millis - begin)) / end}%` };
   return h(

@@ -25,12 +25,14 @@ export function App() {
   useEffect(() => {
     document.title = title;
   }, [title]);
+  const main = h("main", null, h(Content, { name, params, connection }));
   return h(
     Fragment,
     null,
     h(Header, { view, connection }),
     h("div", { class: "trouble", role: "alert" }, trouble(connection, view)),
-    h(CommandBar, { key: view }, h("main", null, h(Content, { name, params, connection }))),
+    // Lessons have their commands in the text.
+    name === "lessons" || !connection.state ? main : h(CommandBar, { key: view }, main),
   );
 }
 

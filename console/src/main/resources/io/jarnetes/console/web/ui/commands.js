@@ -3,8 +3,6 @@ import { useContext, useEffect, useMemo, useState } from "preact/hooks";
 import { t } from "../core/language.js";
 import { Icon } from "./icon.js";
 
-const FEEDBACK_MILLIS = 1500;
-
 /** @typedef {(command: string) => void} Show */
 const Bar = createContext(/** @type {{ pin: Show, preview: Show }} */ ({ pin() {}, preview() {} }));
 
@@ -79,6 +77,7 @@ export function CommandLine({ command }) {
 /** @param {{ text: string, label?: string, icon?: import("./icon.js").IconName }} props */
 export function CopyButton({ text, label = t("copy"), icon = "copy" }) {
   const [feedback, setFeedback] = useState("");
+  const reset = () => setFeedback("");
   async function onClick() {
     try {
       await navigator.clipboard.writeText(text);
@@ -86,11 +85,17 @@ export function CopyButton({ text, label = t("copy"), icon = "copy" }) {
     } catch {
       setFeedback(t("notCopied"));
     }
-    setTimeout(() => setFeedback(""), FEEDBACK_MILLIS);
   }
   return h(
     "button",
-    { class: "quiet", title: label, "aria-live": "polite", onClick },
+    {
+      class: "quiet",
+      title: label,
+      "aria-live": "polite",
+      onClick,
+      onBlur: reset,
+      onPointerLeave: reset,
+    },
     feedback || h(Icon, { name: icon }),
   );
 }

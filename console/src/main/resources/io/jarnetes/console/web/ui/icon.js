@@ -30,6 +30,7 @@ export const ICONS = {
   play: "M6 4l10 6-10 6z",
   pause: "M7 4v12M13 4v12",
   crown: "M4 15L2.5 6 7 9.5 10 4l3 5.5L17.5 6 16 15z",
+  ring: circle(10, 10, 4.5),
   created: "M10 5v10M5 10h10",
   changed: "M4.5 11q2.5-5 5.5-1t5.5-1",
   deleted: "M5 10h10",

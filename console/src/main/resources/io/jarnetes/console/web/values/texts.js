@@ -17,10 +17,7 @@ export default /** @satisfies {Texts} */ ({
   noDifference: ["Nothing that is shown here has changed.", "這裡顯示的內容沒有變動。"],
   masked: ["This Secret is masked.", "這個 Secret 已遮蔽。"],
   maskedForGood: ["Secrets stay masked in read-only mode.", "唯讀模式下，Secret 一律遮蔽。"],
-  revealed: [
-    "Everyone who sees this screen can read the Secret.",
-    "看得到這個畫面的人都能讀到這個 Secret。",
-  ],
+  revealed: ["This Secret is no longer masked.", "這個 Secret 目前沒有遮蔽。"],
   reveal: ["Reveal", "顯示內容"],
   mask: ["Mask", "遮蔽"],
   truncated: [

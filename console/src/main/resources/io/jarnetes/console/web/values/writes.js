@@ -18,19 +18,25 @@ export function authorOf({ author }) {
   return author.inferred ? t("inferred", { what }) : what;
 }
 
+/** @param {Api.Write} write */
+export function isMinor({ noise, object }) {
+  return noise || object?.kind === "Event";
+}
+
 /**
  * The sign of a write: hollow for Events and leases, and dashed if its author is inferred.
  *
  * @param {{ write: Api.Write }} props
  */
-export function Mark({ write: { event, author, object, noise } }) {
+export function Mark({ write }) {
+  const { event, author } = write;
   return h(
     "span",
     {
       class: `mark lane-${author.lane}`,
       role: "img",
       "aria-label": t(`event.${event}`),
-      "data-minor": noise || object?.kind === "Event",
+      "data-minor": isMinor(write),
       "data-inferred": author.inferred,
     },
     h(Icon, { name: event }),
