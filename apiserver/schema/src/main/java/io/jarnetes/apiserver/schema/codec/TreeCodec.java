@@ -48,7 +48,7 @@ public interface TreeCodec {
      * compact and ends with a line feed, as upstream's does.
      *
      * @throws IllegalArgumentException for {@link MediaType#PROTOBUF} of a type that has no
-     *     protobuf form (apiregistration.k8s.io and custom resources)
+     *     protobuf form (such as custom resources)
      */
     byte[] encode(ObjectNode object, MediaType type);
 

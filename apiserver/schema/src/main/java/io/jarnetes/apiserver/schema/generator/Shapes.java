@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads {@code shapes.txt}, whose head describes its form. */
 final class Shapes {
     private final Map<String, Map<String, String>> marks = new HashMap<>();
-    private final Map<String, List<String>> orders = new HashMap<>();
+    private final Map<String, Map<String, Integer>> orders = new HashMap<>();
     private final Set<String> withoutProtobuf = new TreeSet<>();
     private String packageName = "";
 
@@ -47,7 +48,12 @@ final class Shapes {
 
     private void type(String name, String[] words) {
         if (words[1].equals("=")) {
-            orders.put(name, List.of(words).subList(2, words.length));
+            Map<String, Integer> numbers = new LinkedHashMap<>();
+            for (String word : List.of(words).subList(2, words.length)) {
+                String[] parts = word.split("#", -1);
+                numbers.put(parts[0], parts.length > 1 ? Integer.parseInt(parts[1]) : 0);
+            }
+            orders.put(name, numbers);
             withoutProtobuf.add(name);
             return;
         }
@@ -73,10 +79,19 @@ final class Shapes {
 
     /** The order of a type's fields if it is declared here, otherwise empty. */
     List<String> order(String definition) {
-        return orders.getOrDefault(definition, List.of());
+        return List.copyOf(orders.getOrDefault(definition, Map.of()).keySet());
     }
 
-    /** Definition names that have no protobuf message. */
+    /** A field's protobuf number if it is declared here, otherwise 0. */
+    int number(String definition, String field) {
+        return orders.getOrDefault(definition, Map.of()).getOrDefault(field, 0);
+    }
+
+    boolean hasNumbers(String definition) {
+        return order(definition).stream().anyMatch(field -> number(definition, field) > 0);
+    }
+
+    /** Definition names that have no message in the protobuf artifact. */
     Set<String> withoutProtobuf() {
         return withoutProtobuf;
     }

@@ -91,7 +91,7 @@ final class TypeBuilder {
         return new Built(
                 name,
                 Marks.of(own.type(), "").atomic(),
-                message != null,
+                message != null || shapes.hasNumbers(name),
                 model != null,
                 inlines,
                 fields,
@@ -217,7 +217,14 @@ final class TypeBuilder {
                 typed.ref().isEmpty() ? "" : Objects.requireNonNull(join.byClass.get(typed.ref()));
         List<String> like = likeV1(name, field.name());
         return field(
-                name, field.name(), typed.shape(), typed.type(), ref, 0, field.required(), like);
+                name,
+                field.name(),
+                typed.shape(),
+                typed.type(),
+                ref,
+                shapes.number(name, field.name()),
+                field.required(),
+                like);
     }
 
     /** The comment of the field of that name in v1 of the group, for versions without protobuf. */

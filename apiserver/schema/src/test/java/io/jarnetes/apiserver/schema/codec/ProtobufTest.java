@@ -188,10 +188,24 @@ class ProtobufTest {
         assertThatThrownBy(() -> codec.encode(custom, MediaType.PROTOBUF))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThat(codec.hasProtobuf(new GroupVersionKind("", "v1", "RangeAllocation"))).isTrue();
-        assertThat(
-                        codec.hasProtobuf(
-                                new GroupVersionKind("apiregistration.k8s.io", "v1", "APIService")))
-                .isFalse();
+        assertThat(codec.hasProtobuf(GroupVersionKind.of(custom))).isFalse();
+    }
+
+    /** Go's clients send protobuf without asking whether the server reads it. */
+    @Test
+    void readsAnApiServiceAsGoWritesIt() throws DecodeException {
+        String service = "0a08" + "0a016e" + "120173" + "1809";
+        String spec =
+                "121a" + service + "120167" + "1a027631" + "2001" + "2a0141" + "3807" + "4008";
+        byte[] body = HexFormat.of().parseHex("6b387300" + "121c" + spec);
+        GroupVersionKind kind = new GroupVersionKind("apiregistration.k8s.io", "v1", "APIService");
+        assertThat(codec.decode(body, MediaType.PROTOBUF, kind).object().path("spec").toString())
+                .isEqualToIgnoringWhitespace(
+"""
+{"service": {"namespace": "n", "name": "s", "port": 9}, "group": "g",
+ "version": "v1", "insecureSkipTLSVerify": true, "caBundle": "QQ==",
+ "groupPriorityMinimum": 7, "versionPriority": 8}
+""");
     }
 
     @Test

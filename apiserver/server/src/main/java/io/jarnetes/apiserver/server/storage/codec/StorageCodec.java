@@ -75,8 +75,10 @@ public final class StorageCodec {
         this.builtIn = codec.hasProtobuf(stored);
         this.definitions = !builtIn && codec.hasProtobuf(hub);
         this.defaulted = builtIn && DEFAULTED_WHEN_READ.contains(hub.kind());
+        // Upstream's aggregator stores JSON, whatever --storage-media-type says.
+        boolean protobuf = builtIn && !stored.group().equals("apiregistration.k8s.io");
         this.mediaType =
-                mediaType == MediaType.PROTOBUF && builtIn ? MediaType.PROTOBUF : MediaType.JSON;
+                mediaType == MediaType.PROTOBUF && protobuf ? MediaType.PROTOBUF : MediaType.JSON;
         String head =
                 "{\"kind\":\"" + hub.kind() + "\",\"apiVersion\":\"" + hub.apiVersion() + "\",";
         this.hubHead = head.getBytes(StandardCharsets.UTF_8);

@@ -9,6 +9,7 @@ import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.RawTree;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.schema.defaults.Defaults;
+import io.jarnetes.kubemodel.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -63,14 +65,7 @@ class UpstreamValuesTest {
         ObjectNode served =
                 (ObjectNode) RawTree.read(value.served().getBytes(UTF_8), MediaType.JSON).tree();
         GroupVersionKind hub = GroupVersionKind.of(served);
-        StorageCodec storage =
-                new StorageCodec(
-                        codec,
-                        new Defaults(Schema.builtIn(), InstantSource.system()),
-                        hub,
-                        hub,
-                        VersionConverter.SAME_SHAPE,
-                        MediaType.PROTOBUF);
+        StorageCodec storage = storage(hub);
         byte[] plain = stored(value).plain();
         assertThat(storage.decodeToJson(plain)).asString().isEqualTo(value.served());
         // Encoded as a server with --storage-media-type=application/json does it.
@@ -78,6 +73,23 @@ class UpstreamValuesTest {
         assertThat(storage.decodeToJson(codec.encode(tree, MediaType.JSON)))
                 .asString()
                 .isEqualTo(value.served());
+    }
+
+    @Test
+    void apiServicesAreAlwaysStoredAsJson() {
+        ObjectNode object =
+                Json.of("kind", "APIService", "apiVersion", "apiregistration.k8s.io/v1");
+        assertThat(storage(GroupVersionKind.of(object)).encode(object)).asString().startsWith("{");
+    }
+
+    private StorageCodec storage(GroupVersionKind hub) {
+        return new StorageCodec(
+                codec,
+                new Defaults(Schema.builtIn(), InstantSource.system()),
+                hub,
+                hub,
+                VersionConverter.SAME_SHAPE,
+                MediaType.PROTOBUF);
     }
 
     private StoredValues.Content stored(Value value) throws IOException {
