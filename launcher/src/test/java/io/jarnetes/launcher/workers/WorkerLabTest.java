@@ -58,8 +58,12 @@ class WorkerLabTest {
 
     @Test
     void theApiServerReachesPods() {
-        pods.until("get --raw /api/v1/namespaces/lab/pods/first:8080/proxy/", "first\n");
-        pods.until("get --raw /api/v1/namespaces/lab/pods/second:8080/proxy/", "second\n");
+        for (String pod : new String[] {"first", "second"}) {
+            String page = "get --raw /api/v1/namespaces/lab/pods/" + pod + ":8080/proxy/";
+            pods.until(page, pod + "\n");
+            // A second connection may resume the first one's TLS session.
+            assertThat(pods.ok(page)).isEqualTo(pod + "\n");
+        }
     }
 
     @Test
