@@ -62,6 +62,10 @@ public record Author(String lane, String name, String evidence, boolean inferred
         if (name.equals("kubelet") || name.equals("kube-proxy")) {
             return NODES;
         }
-        return name.contains("controller") ? CONTROLLERS : CLIENT;
+        boolean reconciles =
+                name.contains("controller")
+                        || name.endsWith("provisioner")
+                        || name.equals("worker-support");
+        return reconciles ? CONTROLLERS : CLIENT;
     }
 }

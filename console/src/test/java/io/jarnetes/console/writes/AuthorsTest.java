@@ -64,4 +64,14 @@ class AuthorsTest {
                 .isEqualTo(
                         new Author("controllers", "generic-garbage-collector", "request", false));
     }
+
+    /** They use the administrator's kubeconfig, and Ripple would offer their writes as commands. */
+    @Test
+    void theHelpersOfUpAreNoClients() {
+        for (String agent : List.of("storage-provisioner/v1.36.2 (jarnetes)", "worker-support")) {
+            assertThat(Author.of(new Requests.Request("admin", agent)).lane())
+                    .as(agent)
+                    .isEqualTo("controllers");
+        }
+    }
 }
