@@ -12,10 +12,8 @@ import io.jarnetes.etcd.ctl.etcdctl.session.Methods;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.text.Bytes;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthStatusRequest;
-import io.jarnetes.etcd.proto.etcdserverpb.AuthStatusResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.MemberListRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.MoveLeaderRequest;
-import io.jarnetes.etcd.proto.etcdserverpb.MoveLeaderResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.StatusRequest;
@@ -115,17 +113,12 @@ public final class MemberReader implements AutoCloseable {
 
     /** Needs a quorum. */
     public boolean isAuthEnabled() {
-        return call(
-                        Method.read("Auth/AuthStatus", AuthStatusResponse.parser()),
-                        AuthStatusRequest.getDefaultInstance())
-                .getEnabled();
+        return call(Methods.authStatus(), AuthStatusRequest.getDefaultInstance()).getEnabled();
     }
 
     /** Asks this member, which must be the leader, to hand over to another. */
     public void moveLeader(long target) {
-        call(
-                Method.write("Maintenance/MoveLeader", MoveLeaderResponse.parser()),
-                MoveLeaderRequest.newBuilder().setTargetID(target).build());
+        call(Methods.moveLeader(), MoveLeaderRequest.newBuilder().setTargetID(target).build());
     }
 
     private <R> R call(Method<R> method, MessageLite request) {

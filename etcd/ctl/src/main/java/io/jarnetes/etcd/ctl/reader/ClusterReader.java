@@ -2,7 +2,6 @@ package io.jarnetes.etcd.ctl.reader;
 
 import io.jarnetes.base.Load;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
-import io.jarnetes.etcd.ctl.client.Method;
 import io.jarnetes.etcd.ctl.etcdctl.session.KeyRange;
 import io.jarnetes.etcd.ctl.etcdctl.session.Methods;
 import io.jarnetes.etcd.ctl.reader.PolledMember.Answer;
@@ -160,8 +159,7 @@ public final class ClusterReader implements StoreReader {
         LeaseTimeToLiveResponse lease =
                 best.member()
                         .call(
-                                Method.read(
-                                        "Lease/LeaseTimeToLive", LeaseTimeToLiveResponse.parser()),
+                                Methods.timeToLive(),
                                 LeaseTimeToLiveRequest.newBuilder().setID(id).build(),
                                 Load.stretch(FIRST_TRY));
         return new LeaseTime(lease.getTTL(), lease.getGrantedTTL());

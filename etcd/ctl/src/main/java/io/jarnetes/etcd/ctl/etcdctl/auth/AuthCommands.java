@@ -6,6 +6,7 @@ import io.jarnetes.etcd.ctl.client.ClientException;
 import io.jarnetes.etcd.ctl.client.Method;
 import io.jarnetes.etcd.ctl.command.Command;
 import io.jarnetes.etcd.ctl.etcdctl.session.Display;
+import io.jarnetes.etcd.ctl.etcdctl.session.Methods;
 import io.jarnetes.etcd.ctl.etcdctl.session.Reply;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
@@ -108,8 +109,7 @@ public final class AuthCommands {
             session.show(
                     new Status(
                             session.ask(
-                                    Method.read("Auth/AuthStatus", AuthStatusResponse.parser()),
-                                    AuthStatusRequest.getDefaultInstance())));
+                                    Methods.authStatus(), AuthStatusRequest.getDefaultInstance())));
         });
     }
 

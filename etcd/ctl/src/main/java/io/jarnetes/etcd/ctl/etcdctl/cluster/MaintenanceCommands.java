@@ -4,7 +4,6 @@ import com.google.protobuf.Message;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.etcd.ctl.client.Client;
 import io.jarnetes.etcd.ctl.client.ClientException;
-import io.jarnetes.etcd.ctl.client.Method;
 import io.jarnetes.etcd.ctl.command.Command;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.etcdctl.session.Display;
@@ -244,9 +243,7 @@ public final class MaintenanceCommands {
                     if (status.getHeader().getMemberId() == status.getLeader()) {
                         MoveLeaderResponse response =
                                 client.call(
-                                        Method.write(
-                                                "Maintenance/MoveLeader",
-                                                MoveLeaderResponse.parser()),
+                                        Methods.moveLeader(),
                                         MoveLeaderRequest.newBuilder().setTargetID(target).build(),
                                         deadline);
                         session.show(new Moved(response, status.getLeader(), target));

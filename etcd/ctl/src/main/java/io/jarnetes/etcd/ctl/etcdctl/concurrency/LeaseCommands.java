@@ -23,7 +23,6 @@ import io.jarnetes.etcd.proto.etcdserverpb.LeaseLeasesResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseRevokeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseRevokeResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseTimeToLiveRequest;
-import io.jarnetes.etcd.proto.etcdserverpb.LeaseTimeToLiveResponse;
 import java.time.Duration;
 import java.util.List;
 
@@ -127,9 +126,7 @@ public final class LeaseCommands {
                     new LeaseReplies.Remaining(
                             askPatiently(
                                     session,
-                                    Method.read(
-                                            "Lease/LeaseTimeToLive",
-                                            LeaseTimeToLiveResponse.parser()),
+                                    Methods.timeToLive(),
                                     LeaseTimeToLiveRequest.newBuilder()
                                             .setID(id)
                                             .setKeys(keys.get())

@@ -2,10 +2,13 @@ package io.jarnetes.etcd.ctl.etcdctl.session;
 
 import io.jarnetes.etcd.ctl.client.Method;
 import io.jarnetes.etcd.proto.etcdserverpb.AlarmResponse;
+import io.jarnetes.etcd.proto.etcdserverpb.AuthStatusResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.CompactionResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.DefragmentResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseGrantResponse;
+import io.jarnetes.etcd.proto.etcdserverpb.LeaseTimeToLiveResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.MemberListResponse;
+import io.jarnetes.etcd.proto.etcdserverpb.MoveLeaderResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.StatusResponse;
 
@@ -42,5 +45,17 @@ public final class Methods {
 
     public static Method<DefragmentResponse> defragment() {
         return Method.write("Maintenance/Defragment", DefragmentResponse.parser());
+    }
+
+    public static Method<AuthStatusResponse> authStatus() {
+        return Method.read("Auth/AuthStatus", AuthStatusResponse.parser());
+    }
+
+    public static Method<MoveLeaderResponse> moveLeader() {
+        return Method.write("Maintenance/MoveLeader", MoveLeaderResponse.parser());
+    }
+
+    public static Method<LeaseTimeToLiveResponse> timeToLive() {
+        return Method.read("Lease/LeaseTimeToLive", LeaseTimeToLiveResponse.parser());
     }
 }
