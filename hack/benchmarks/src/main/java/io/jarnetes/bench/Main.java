@@ -6,6 +6,7 @@ import io.jarnetes.bench.controlplane.DefinitionsBench;
 import io.jarnetes.bench.controlplane.IdleBench;
 import io.jarnetes.bench.controlplane.SchedulerBench;
 import io.jarnetes.bench.controlplane.StartupBench;
+import io.jarnetes.bench.controlplane.StreamsBench;
 import io.jarnetes.bench.measure.Folders;
 import io.jarnetes.bench.measure.Options;
 import io.jarnetes.bench.measure.Proc;
@@ -130,6 +131,7 @@ final class Main {
             case "idle" -> IdleBench.run(run);
             case "scheduler" -> new SchedulerBench(run).run();
             case "definitions" -> new DefinitionsBench(run).run();
+            case "streams" -> StreamsBench.run(run);
             case "testing" -> new JavaTestsBench(run).run();
             case "etcdctl" -> EtcdctlBench.run(run);
             case "apiserver" -> new ApiserverBench(run).run();

@@ -55,9 +55,9 @@ class StreamClientsTest {
                 .strip();
     }
 
-    /** Version 1.27 speaks only SPDY, and 1.36 begins with WebSocket. */
+    /** Version 1.29 speaks only SPDY, and 1.36 begins with WebSocket. */
     @ParameterizedTest
-    @ValueSource(strings = {"kubectl-1.27", "kubectl"})
+    @ValueSource(strings = {"kubectl-1.29", "kubectl"})
     void kubectlRunsCopiesAndForwards(String peer, WorkerLab lab, @TempDir Path dir) {
         String client =
                 "PATH=%s:$PATH; cd %s; %s"

@@ -15,7 +15,8 @@ import java.util.function.LongToDoubleFunction;
 import java.util.function.Predicate;
 
 /** A control plane in a folder. It can be started again after it was stopped or killed. */
-abstract sealed class Cluster implements AutoCloseable permits OurCluster, UpstreamCluster {
+abstract sealed class Cluster implements AutoCloseable
+        permits OurCluster, WorkerCluster, UpstreamCluster {
     private static final long WAIT_MILLIS = 300_000;
     private static final long STOP_SECONDS = 10;
     private static final int LOG_END_CHARS = 2_000;
@@ -83,6 +84,11 @@ abstract sealed class Cluster implements AutoCloseable permits OurCluster, Upstr
         return log;
     }
 
+    /** The process that was started last. */
+    final long lastPid() {
+        return children.getLast().process.pid();
+    }
+
     final void awaitLine(Path log, String words) throws IOException, InterruptedException {
         await(words, 10, () -> read(log).contains(words));
     }
@@ -116,12 +122,16 @@ abstract sealed class Cluster implements AutoCloseable permits OurCluster, Upstr
     }
 
     final String kubectl(String... args) throws IOException, InterruptedException {
+        return Processes.output(kubectlCommand(args));
+    }
+
+    final List<String> kubectlCommand(String... args) {
         List<String> kubectl =
                 List.of(
                         run.programs().upstream("kubectl"),
                         "--kubeconfig=" + folder.resolve("data/pki/admin.kubeconfig"),
                         "--cache-dir=" + run.work().resolve("kubectl"));
-        return Processes.output(Processes.plus(kubectl, args));
+        return Processes.plus(kubectl, args);
     }
 
     /** Repeats a call until it succeeds, for as long as all programs are running. */

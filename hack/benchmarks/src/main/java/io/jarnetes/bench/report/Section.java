@@ -11,6 +11,7 @@ public enum Section {
     REQUESTS("apiserver", "requests", "API server: requests"),
     LISTS("apiserver", "lists", "API server: lists"),
     WATCHES("apiserver", "watches", "API server: watches"),
+    STREAMS("streams", "", "API server: streams"),
     FIRST_CREATIONS("first-seconds", "apiserver", "API server: the first seconds"),
     FIRST_PUTS("first-seconds", "etcd", "etcd: the first seconds"),
     WRITES("cluster", "one", "etcd: writes to one member"),
