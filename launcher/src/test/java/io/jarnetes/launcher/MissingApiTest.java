@@ -184,6 +184,14 @@ class MissingApiTest {
                 .toList();
     }
 
+    @Test
+    void logsOfSimulatedPodsAreServed() {
+        tools.ok(
+                "kubectl run short --image=i --restart=Never --annotations=jarnetes.io/exit-after=2s");
+        tools.until("kubectl logs short", text -> text.startsWith("This container is simulated"));
+        assertThat(tools.ok("kubectl logs --follow short")).contains("with exit code 0");
+    }
+
     @TestFactory
     Stream<DynamicTest> pathsOfTheApiServer() throws IOException {
         return MissingList.lines("kube").stream()

@@ -246,6 +246,18 @@ class KubeletCallsTest {
     }
 
     @Test
+    void aPingAfterTheKubeletsEndLosesNoOutput() throws IOException {
+        try (Socket client = lab.get("p/exec", SPDY);
+                Call call = begin(client, SWITCH + "last")) {
+            call.socket().shutdownOutput();
+            assertThat(call.read(1)).isEmpty();
+            // More than the sockets hold, so this fails if the server has closed its own.
+            client.getOutputStream().write(new byte[16 << 20]);
+            assertThat(rest(client)).isEqualTo("last");
+        }
+    }
+
+    @Test
     void theServingCertificateStandsInOnlyForLogs(@TempDir Path own) throws Exception {
         try (KubeletLab bare =
                 new KubeletLab(

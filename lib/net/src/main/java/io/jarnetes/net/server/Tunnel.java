@@ -5,14 +5,15 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -42,6 +43,9 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
     /** How long the other server has to take the last bytes of a client that has left. */
     private static final int DRAIN_SECONDS = 5;
 
+    /** How long a client has to read the last bytes of a server that has left. */
+    private static final int LINGER_SECONDS = 60;
+
     private static final byte[] END = new byte[0];
 
     private final Channel channel;
@@ -49,6 +53,8 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
     private final BlockingQueue<byte[]> waiting = new LinkedBlockingQueue<>();
     private final AtomicInteger waitingBytes = new AtomicInteger();
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
+
+    private volatile boolean discarding;
 
     private Tunnel(Channel channel, OutputStream out) {
         this.channel = channel;
@@ -80,9 +86,30 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
         } finally {
             tunnel.ended.complete(null);
             up.interrupt();
-            // The last bytes must leave before the connection is closed.
-            channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+            tunnel.closeClient();
         }
+    }
+
+    /**
+     * Ends only our direction, and waits for the client to close. A closed socket would answer a
+     * slow reader's next ping with a reset, and drop what it hasn't sent yet.
+     */
+    private void closeClient() {
+        channel.writeAndFlush(Unpooled.EMPTY_BUFFER)
+                .addListener(_ -> {
+                    discardInput();
+                    SslHandler tls = channel.pipeline().get(SslHandler.class);
+                    ChannelFuture goodbye =
+                            tls == null ? channel.newSucceededFuture() : tls.closeOutbound();
+                    goodbye.addListener(_ -> ((DuplexChannel) channel).shutdownOutput());
+                });
+        channel.closeFuture().awaitUninterruptibly(LINGER_SECONDS, TimeUnit.SECONDS);
+        channel.close();
+    }
+
+    private void discardInput() {
+        discarding = true;
+        channel.config().setAutoRead(true);
     }
 
     private void takeOver(DefaultFullHttpResponse response) {
@@ -122,16 +149,12 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
         } catch (IOException | InterruptedException | RejectedExecutionException e) {
             // The other server is gone, but its last bytes may still be unread, such as an exit
             // code.
-            endSoon();
+            discardInput();
         }
     }
 
     private void regulate() {
-        channel.config().setAutoRead(waitingBytes.get() < MAX_WAITING_BYTES);
-    }
-
-    private void endSoon() {
-        ended.completeOnTimeout(null, DRAIN_SECONDS, TimeUnit.SECONDS);
+        channel.config().setAutoRead(discarding || waitingBytes.get() < MAX_WAITING_BYTES);
     }
 
     private void closeServer() {
@@ -150,6 +173,9 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
         }
         byte[] copy = ByteBufUtil.getBytes(bytes);
         bytes.release();
+        if (discarding) {
+            return;
+        }
         waitingBytes.addAndGet(copy.length + PIECE_BYTES);
         waiting.add(copy);
         regulate();
@@ -158,7 +184,7 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         waiting.add(END);
-        endSoon();
+        ended.completeOnTimeout(null, DRAIN_SECONDS, TimeUnit.SECONDS);
         context.fireChannelInactive();
     }
 }
