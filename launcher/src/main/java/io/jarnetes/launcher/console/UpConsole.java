@@ -34,9 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The console of {@code up}, and the port for the commands that its buttons show. */
 public final class UpConsole {
-    /**
-     * It stays when {@code up} ends, so that the next start has the same token and open tabs go on.
-     */
+
     private static final String TOKEN_FILE = "console.token";
 
     private static final String ADDRESS_FILE = "console.url";
@@ -63,16 +61,17 @@ public final class UpConsole {
             Log log = openLog(dir);
             opened.push(new FaultPort(faults, dir, log));
             Path file = dir.resolve(ADDRESS_FILE);
+            Files.deleteIfExists(file);
+            // Since the last run, open tabs have sent their login to whoever had the port.
+            Files.deleteIfExists(dir.resolve(TOKEN_FILE));
             if (choice.mode() == ConsoleFlags.Mode.OFF) {
-                Files.deleteIfExists(file);
-                Files.deleteIfExists(dir.resolve(TOKEN_FILE));
                 return;
             }
             Console started = listen(dir, faults, log);
             opened.push(started);
             PrivateFile.write(file, started.address() + "\n");
             console = started;
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException e) {
             if (choice.insists()) {
                 throw new UserException(
                         "--console-port %d: %s".formatted(choice.port(), Sentence.of(e)), e);
@@ -94,17 +93,15 @@ public final class UpConsole {
     }
 
     private Console listen(Path dir, Probe probe, Log log) throws IOException {
-        Path file = dir.resolve(TOKEN_FILE);
-        String token = TokenFile.readOrCreate(file);
+        String token = TokenFile.readOrCreate(dir.resolve(TOKEN_FILE));
         try {
             return start(dir, config(choice.port(), token, log), probe);
         } catch (IOException e) {
             if (choice.insists()) {
                 throw e;
             }
-            // Open tabs may have sent their login to whoever has the usual port now.
-            Files.delete(file);
-            return start(dir, config(0, TokenFile.readOrCreate(file), log), probe);
+
+            return start(dir, config(0, token, log), probe);
         }
     }
 

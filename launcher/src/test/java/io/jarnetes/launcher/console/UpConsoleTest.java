@@ -69,10 +69,12 @@ class UpConsoleTest {
     }
 
     @Test
-    void onlyATerminalGetsTheTokenWhichOutlastsARestart() throws IOException {
+    void onlyATerminalGetsTheTokenWhichIsNewAtEachStart() throws IOException {
         open(Mode.ON, 0, false).close(Progress.silent());
-        String token = read("console.token");
+        String old = read("console.token");
         UpConsole console = open(Mode.ON, 0, false);
+        String token = read("console.token");
+        assertThat(token).isNotEqualTo(old);
         assertThat(console.line(dir, true)).contains("/?token=" + token);
         assertThat(console.line(dir, false)).contains("console.url").doesNotContain(token);
         assertThat(members.tap().isOn()).isFalse();

@@ -78,9 +78,18 @@ final class Gate extends ChannelDuplexHandler {
         long bytes = PACKET_BYTES + (data instanceof ByteBuf buffer ? buffer.capacity() : 0L);
         waiting.add(new Packet(data, written, now(ctx), bytes));
         if (!link.hold(bytes)) {
-            ctx.close();
+            overflow(ctx);
         } else if (timer == null && link.mode() == Link.Mode.OPEN) {
             updateAfter(ctx, link.delayNanos());
+        }
+    }
+
+    /** A link that is only slow must still carry a large snapshot. */
+    private void overflow(ChannelHandlerContext ctx) {
+        if (link.mode() == Link.Mode.OPEN) {
+            passAllIfOpen(ctx);
+        } else {
+            ctx.close();
         }
     }
 
@@ -129,10 +138,14 @@ final class Gate extends ChannelDuplexHandler {
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         // A link that is only slow doesn't lose the response before the end of a connection.
+        passAllIfOpen(ctx);
+        ctx.fireChannelInactive();
+    }
+
+    private void passAllIfOpen(ChannelHandlerContext ctx) {
         while (link.mode() == Link.Mode.OPEN && !waiting.isEmpty()) {
             pass(ctx, take());
         }
-        ctx.fireChannelInactive();
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Connections that share their faults: those of a member with its peers, or with its clients. */
 final class Link {
 
-    /** A connection is closed if its bytes would take the link beyond this. */
+    /** Beyond this a connection is closed, or on a slow link its bytes pass early. */
     static final long MAX_HELD_BYTES = 16 << 20;
 
     enum Mode {

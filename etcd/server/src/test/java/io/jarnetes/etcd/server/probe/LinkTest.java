@@ -60,6 +60,15 @@ class LinkTest {
     }
 
     @Test
+    void aSlowLinkCarriesMoreThanItCanHold() {
+        set(Link.Mode.OPEN, 200);
+        ByteBuf large = Unpooled.buffer((int) Link.MAX_HELD_BYTES);
+        channel.writeInbound("a", large);
+        assertThat(channel.inboundMessages()).containsExactly("a", large);
+        assertThat(channel.isOpen()).isTrue();
+    }
+
+    @Test
     void tooManyHeldBytesCloseTheConnectionAndAreFreed() {
         set(Link.Mode.OPEN, 200);
         ChannelFuture written = channel.writeAndFlush("lost");
