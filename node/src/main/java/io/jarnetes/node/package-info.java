@@ -25,7 +25,7 @@
  * </ul>
  *
  * <p>Volumes are simulated separately, by {@link io.jarnetes.node.VolumeProvisioner}, an external
- * provisioner like any other.
+ * provisioner like any other. On real workers, the same provisioner creates real folders.
  *
  * <p>Each node acts as {@code system:node:<name>} with its own client certificate, and is
  * authorised as such. Each node has virtual threads for its informer, its status and a few pod

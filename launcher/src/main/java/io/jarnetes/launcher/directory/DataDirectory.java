@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * The directory of one control plane, which is locked while it runs. It contains {@code etcd-N},
  * {@code pki}, {@code logs}, {@code jarnetes.properties} ({@link Remembered}) and, while the
  * control plane is ready, {@code jarnetes.env}. Once a component has ended, there is also a {@link
- * StatusFile}.
+ * StatusFile}. Real workers add {@link WorkerFiles}.
  */
 public final class DataDirectory implements AutoCloseable {
 

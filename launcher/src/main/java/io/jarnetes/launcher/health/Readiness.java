@@ -133,7 +133,11 @@ public final class Readiness {
 
     /** The components that aren't ready, for the message after a time-out. */
     public String missing() {
-        return String.join(", ", open.keySet());
+        String names = String.join(", ", open.keySet());
+        // Checks pass in order, so everything but the containers is ready.
+        return names.matches("worker-1(,.*)?")
+                ? names + " (does a firewall keep Docker's network from the API server's port?)"
+                : names;
     }
 
     private boolean exists(String path) {
