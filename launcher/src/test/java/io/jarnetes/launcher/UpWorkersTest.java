@@ -74,8 +74,9 @@ class UpWorkersTest {
         anonymousClientsReadOnlyClusterInfo();
         aLoadedImageReachesAServiceOnTheOtherWorker();
         tools.until(nodePort(2), ONE_START::equals);
-        assertThat(tools.ok("kubectl get --raw /api/v1/namespaces/default/services/web:80/proxy/"))
-                .isEqualTo(ONE_START);
+        // Twice, because a second connection to the worker may resume the first one's TLS session.
+        String proxy = "kubectl get --raw /api/v1/namespaces/default/services/web:80/proxy/";
+        assertThat(tools.ok(proxy) + tools.ok(proxy)).isEqualTo(ONE_START.repeat(2));
 
         aStopLeavesOnlyVolumes(restartAfterAKill(first));
 
