@@ -19,7 +19,9 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
@@ -34,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 final class LogServer implements AutoCloseable {
 
     private static final Pattern PATH = Pattern.compile("/containerLogs/([^/]+)/([^/]+)/([^/]+)");
+
+    private static final Duration START = Duration.ofSeconds(5);
 
     private final Queue<NodeLogs> nodes = new ConcurrentLinkedQueue<>();
     private final KubeConfig kubeconfig;
@@ -114,9 +118,8 @@ final class LogServer implements AutoCloseable {
         String name = path.group(2);
         // Even for an unknown Pod a node is asked, so that strangers don't learn which Pods exist.
         NodeLogs node =
-                nodes.stream()
-                        .filter(each -> each.pod(namespace, name).isPresent())
-                        .findFirst()
+                owner(namespace, name)
+                        .or(() -> ownerAfterStart(namespace, name))
                         .orElseGet(nodes::element);
         if (!node.allows(user)) {
             refuse(
@@ -130,6 +133,17 @@ final class LogServer implements AutoCloseable {
                 .ifPresentOrElse(
                         pod -> node.send(pod, path.group(3), options, response),
                         () -> refuse(response, 404, "pod " + GoQuote.of(name) + " does not exist"));
+    }
+
+    private Optional<NodeLogs> owner(String namespace, String name) {
+        return nodes.stream().filter(each -> each.pod(namespace, name).isPresent()).findFirst();
+    }
+
+    /** A node announces its port before it has listed its Pods. */
+    private Optional<NodeLogs> ownerAfterStart(String namespace, String name) {
+        long endNanos = System.nanoTime() + START.toNanos();
+        nodes.forEach(each -> each.awaitPods(endNanos));
+        return owner(namespace, name);
     }
 
     private static void refuse(ResponseWriter response, int status, String why) {

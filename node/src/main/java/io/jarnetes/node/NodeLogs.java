@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -41,6 +42,11 @@ final class NodeLogs {
 
     Optional<KubeObject> pod(String namespace, String name) {
         return pods.get(namespace, name);
+    }
+
+    /** Waits until the node knows its Pods, but not beyond a value of {@link System#nanoTime}. */
+    void awaitPods(long endNanos) {
+        var _ = pods.awaitSynced(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
 
     /** Other users than the API server need the right that a kubelet asks for. */

@@ -8,6 +8,7 @@ import io.jarnetes.base.flags.Flags;
 import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.tls.Subjects;
+import io.jarnetes.net.Urls;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.text.GoIp;
 import io.jarnetes.text.flags.FlagException;
@@ -116,7 +117,7 @@ public final class NodeProgram implements Program {
             throw new IOException(
                     "--address " + address.get() + ": give one IP address of this machine");
         }
-        if (port.get() < 0 || port.get() > 65_535) {
+        if (!Urls.isPort(port.get().toString())) {
             throw new IOException("--port " + port.get() + ": ports go from 0 to 65535");
         }
         return new InetSocketAddress(InetAddress.getByAddress(bytes), port.get());

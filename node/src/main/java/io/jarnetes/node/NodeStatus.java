@@ -95,7 +95,13 @@ final class NodeStatus {
             wanted.drainPermits();
             try {
                 KubeObject there = read();
-                if (due() || there.condition("Ready").status().equals("Unknown")) {
+                // A restored snapshot of etcd has the port of an earlier run.
+                boolean moved =
+                        there.tree()
+                                        .at("/status/daemonEndpoints/kubeletEndpoint/Port")
+                                        .asInt(logs.getPort())
+                                != logs.getPort();
+                if (due() || moved || there.condition("Ready").status().equals("Unknown")) {
                     report(there);
                 }
                 checks.updateAndGet(left -> Math.max(0, left - 1));

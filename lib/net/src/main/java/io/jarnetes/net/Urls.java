@@ -1,6 +1,7 @@
 package io.jarnetes.net;
 
 import java.net.URI;
+import java.net.URL;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,6 +14,7 @@ public final class Urls {
     private static final int NO_PORT = -1;
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
+    private static final int LAST_PORT = 65_535;
 
     /**
      * The characters that Go allows in a host. A port has only digits, and may be empty after the
@@ -50,6 +52,11 @@ public final class Urls {
     public static int portOrDefault(URI url) {
         int port = port(url);
         return port != NO_PORT ? port : isHttps(url) ? HTTPS_PORT : HTTP_PORT;
+    }
+
+    /** Whether the text is a number from 0 to 65535. */
+    public static boolean isPort(String text) {
+        return text.matches("[0-9]{1,9}") && Integer.parseInt(text) <= LAST_PORT;
     }
 
     public static boolean isHttps(URI url) {

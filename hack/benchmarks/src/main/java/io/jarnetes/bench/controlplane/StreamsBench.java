@@ -29,10 +29,11 @@ public final class StreamsBench {
     private static final String POD = "/api/v1/namespaces/default/pods/p/";
     private static final int MIB = 1 << 20;
     private static final int LINE_BYTES = 128;
-    private static final int WARM_UP_ROUNDS = 2;
+
     private static final int EXECS = 3;
 
     private final WorkerCluster cluster;
+    private final int warmUpRounds;
     private final int rounds;
     private final int logLines;
     private final int fileMib;
@@ -40,6 +41,7 @@ public final class StreamsBench {
 
     private StreamsBench(Run run) throws IOException {
         cluster = new WorkerCluster(run);
+        warmUpRounds = run.size(3, 3, 0);
         rounds = run.rounds(15, 7);
         // A kubelet rotates a log at 10 MiB.
         logLines = run.size(50_000, 50_000, 1_000);
@@ -59,7 +61,7 @@ public final class StreamsBench {
                 """
                         .formatted(
                                 bench.rounds,
-                                WARM_UP_ROUNDS,
+                                bench.warmUpRounds,
                                 EXECS,
                                 bench.logLines,
                                 LINE_BYTES,
@@ -82,7 +84,7 @@ public final class StreamsBench {
         Server ours = cluster.addServer(programs.ours("kube-apiserver"), true);
         Server theirs = cluster.addServer(programs.theirs("kube-apiserver"), false);
         cluster.awaitKubectl("exec", "p", "--", "test", "-f", "/tmp/ready");
-        for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
+        for (int round = -warmUpRounds; round < rounds; round++) {
             for (Server server : List.of(ours, theirs)) {
                 round(server, round < 0 ? new Figures("") : figures);
             }

@@ -109,7 +109,7 @@ record Connector(
                     gateway == null
                             ? way.addresses()
                             : find(() -> DialRules.lookUp(gateway.host(), gateway.port()), limit);
-            return SocketDialer.tcp(addresses, limit.left(DIAL_LIMIT));
+            return SocketDialer.buffered(addresses, limit.left(DIAL_LIMIT));
         } catch (IOException e) {
             throw tunnel == null && gateway == null ? e : ProxyHandshake.unreachable(e);
         }

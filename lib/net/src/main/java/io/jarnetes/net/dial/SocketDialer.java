@@ -1,6 +1,8 @@
 package io.jarnetes.net.dial;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnixDomainSocketAddress;
@@ -8,6 +10,8 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Opens blocking sockets. Failures are in Go's words, and begin with {@code dial}. */
 public final class SocketDialer {
@@ -25,10 +29,39 @@ public final class SocketDialer {
 
     /** Connects to the first address that accepts; there must be at least one address. */
     public static Socket tcp(List<InetSocketAddress> addresses, Duration limit) throws IOException {
+        return tcp(addresses, limit, Socket::new);
+    }
+
+    /**
+     * Like {@link #tcp(List, Duration)}, for TLS with many small records, such as a kubelet's for
+     * each line of a log. Without a buffer, the JDK makes two system calls for each record.
+     */
+    public static Socket buffered(List<InetSocketAddress> addresses, Duration limit)
+            throws IOException {
+        return tcp(addresses, limit, BufferedSocket::new);
+    }
+
+    private static final class BufferedSocket extends Socket {
+        private static final int BUFFER_BYTES = 32 * 1024;
+
+        private @Nullable InputStream in;
+
+        @Override
+        public synchronized InputStream getInputStream() throws IOException {
+            if (in == null) {
+                in = new BufferedInputStream(super.getInputStream(), BUFFER_BYTES);
+            }
+            return in;
+        }
+    }
+
+    private static Socket tcp(
+            List<InetSocketAddress> addresses, Duration limit, Supplier<Socket> sockets)
+            throws IOException {
         long endNanos = System.nanoTime() + limit.toNanos();
         List<IOException> failures = new ArrayList<>();
         for (InetSocketAddress address : addresses) {
-            Socket socket = new Socket();
+            Socket socket = sockets.get();
             try {
                 socket.setTcpNoDelay(true);
                 socket.setKeepAlive(true);

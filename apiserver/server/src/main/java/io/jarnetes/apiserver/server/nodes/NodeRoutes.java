@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.nodes;
 import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.net.Urls;
 import io.jarnetes.net.client.RemoteServer;
 import io.jarnetes.text.GoIp;
 import io.jarnetes.text.GoQuote;
@@ -122,7 +123,7 @@ public record NodeRoutes(Listers listers, KubeletConfig config, KubeletTls tls) 
     public RemoteServer.Way toPod(String nodeName, InetSocketAddress pod) throws IOException {
         ObjectNode node = listers.get("", "nodes", "", nodeName).orElse(null);
         String port = Trees.text(node, "metadata", "labels", GATEWAY_LABEL);
-        if (node == null || !port.matches("[0-9]{1,5}") || hasAddress(node, pod.getAddress())) {
+        if (node == null || !Urls.isPort(port) || hasAddress(node, pod.getAddress())) {
             return new RemoteServer.Way(List.of(pod), null);
         }
         try {

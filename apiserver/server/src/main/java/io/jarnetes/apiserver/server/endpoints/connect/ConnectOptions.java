@@ -5,6 +5,7 @@ import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.Query;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.net.Urls;
 import io.jarnetes.text.GoQuote;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -18,7 +19,6 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ConnectOptions {
 
     private static final List<String> FLAGS = List.of("stdin", "stdout", "stderr", "tty");
-    private static final int LAST_PORT = 65_535;
 
     /** Resource, name and subresource come before the path that a proxy passes on. */
     private static final int OWN_PARTS = 3;
@@ -58,12 +58,8 @@ public final class ConnectOptions {
                 .toList();
     }
 
-    static boolean isPort(String text) {
-        return text.matches("[0-9]{1,9}") && Integer.parseInt(text) <= LAST_PORT;
-    }
-
     private static int port(String text) {
-        if (!isPort(text)) {
+        if (!Urls.isPort(text)) {
             throw ApiException.badRequest(
                     "cannot convert to []int32: strconv.ParseUint: parsing "
                             + GoQuote.of(text)

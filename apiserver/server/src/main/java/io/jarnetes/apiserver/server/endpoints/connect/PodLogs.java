@@ -24,11 +24,13 @@ import io.jarnetes.net.server.ResponseClosedException;
 import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -38,6 +40,10 @@ record PodLogs(Listers listers, NodeRoutes nodes) {
 
     private static final int BUFFER_BYTES = 32 * 1024;
     private static final int MAX_ERROR_BYTES = 50_000;
+    private static final Duration RESTART = Duration.ofSeconds(3);
+    private static final Duration RETRY = Duration.ofMillis(100);
+    private static final String ELSEWHERE =
+            " (`jarnetes node` on another machine needs --address; see docs/STREAMS.md)";
     private static final String BASE64 = "base64.binary.k8s.io";
     private static final List<String> PROTOCOLS = List.of("", "binary.k8s.io", BASE64);
     private static final Map.Entry<String, String> TEXT = Map.entry("Content-Type", "text/plain");
@@ -56,18 +62,38 @@ record PodLogs(Listers listers, NodeRoutes nodes) {
             client.end();
             return;
         }
-        Backend kubelet = kubelet(node, options);
-        RemoteRequest get = new RemoteRequest("GET", target, List.of(), new byte[0], false);
-        try (RemoteServer server = kubelet.open(kubelet.authority());
-                RemoteResponse log = server.send(get, Duration.ZERO, client::onClose)) {
+        try (RemoteResponse log = open(node, target, options, client)) {
             check(log, info.name());
             copy(log.body(), options.follow(), start(headers, client), client);
         } catch (IOException e) {
-            throw ApiException.unclassified(
-                    "Get "
-                            + GoQuote.of("https://" + kubelet.authority() + target)
-                            + ": "
-                            + e.getMessage());
+            throw ApiException.unclassified(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * After a restart, simulated nodes count as Ready a moment before they announce their new port.
+     */
+    private RemoteResponse open(
+            String node, String target, PodLogOptions options, ApiResponse client) {
+        RemoteRequest get = new RemoteRequest("GET", target, List.of(), new byte[0], false);
+        long endNanos = System.nanoTime() + RESTART.toNanos();
+        while (true) {
+            Backend kubelet = kubelet(node, options);
+            try (RemoteServer server = kubelet.open(kubelet.authority())) {
+                return server.send(get, Duration.ZERO, client::onClose);
+            } catch (IOException e) {
+                boolean refused = e instanceof ConnectException;
+                if (!refused || !nodes.isSimulated(node) || System.nanoTime() - endNanos > 0) {
+                    String hint = refused && kubelet.host().equals("127.0.0.1") ? ELSEWHERE : "";
+                    throw ApiException.unclassified(
+                            "Get "
+                                    + GoQuote.of("https://" + kubelet.authority() + target)
+                                    + ": "
+                                    + e.getMessage()
+                                    + hint);
+                }
+            }
+            LockSupport.parkNanos(RETRY.toNanos());
         }
     }
 

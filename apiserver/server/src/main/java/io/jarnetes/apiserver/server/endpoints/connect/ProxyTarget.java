@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.endpoints.connect;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.net.Urls;
 import io.jarnetes.text.GoQuote;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -49,7 +50,7 @@ record ProxyTarget(String id, boolean https, String name, String port) {
 
     /** The port of a Pod or node; as upstream, these have only numbers. */
     int portNumber(int usual) {
-        if (!port.isEmpty() && !ConnectOptions.isPort(port)) {
+        if (!port.isEmpty() && !Urls.isPort(port)) {
             throw ProxyRequests.unreachable("dial tcp: address " + port + ": invalid port");
         }
         return port.isEmpty() ? usual : Integer.parseInt(port);
