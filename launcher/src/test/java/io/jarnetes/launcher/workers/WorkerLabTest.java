@@ -40,13 +40,13 @@ class WorkerLabTest {
 
     @Test
     void aPodReachesAServiceOnTheOtherWorkerWithItsOwnAddress() {
-        pods.until("exec first -- timeout 5 wget -qO- http://second", "second\n");
+        pods.until("exec first -- timeout 5 wget -qO- http://second.lab", "second\n");
         pods.until("logs second", pods.address("first"));
     }
 
     @Test
     void aPodReachesItselfThroughItsService() {
-        pods.until("exec second -- timeout 5 wget -qO- http://second", "second\n");
+        pods.until("exec second -- timeout 5 wget -qO- http://second.lab", "second\n");
     }
 
     /** The port is published at worker-1, and the Pod is on worker-2. */
