@@ -80,9 +80,9 @@ class WorkerFailuresTest {
     void aKubeletThatHangsFailsOnlyItsOwnRequests() {
         onWorker("kill -STOP $(< /run/worker/kubelet.pid)");
         try {
-            var hanging = CompletableFuture.supplyAsync(() -> failure("logs victim"));
+            var hanging = CompletableFuture.supplyAsync(() -> failure("exec victim -- true"));
             assertThat(pods.ok("exec bystander -- hostname")).isEqualTo("bystander\n");
-            assertThat(hanging.join()).contains("Error from server", "timeout");
+            assertThat(hanging.join()).contains("error dialing backend", "timeout");
         } finally {
             onWorker("kill -CONT $(< /run/worker/kubelet.pid)");
         }
