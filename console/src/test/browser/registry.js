@@ -26,9 +26,10 @@ export function registry(workshop) {
   });
 
   scenario("Registry pages through a large folder, and searches it", async () => {
-    await tab.visit("registry", { prefix: "many/" });
+    await tab.visit("registry");
     await cluster.fill("many/", 150);
     await tab.see(".tree button", "many/150");
+    await tab.visit("registry", { prefix: "many/" });
     await tab.press("More keys");
     await tab.see(".tree a", "000149");
     await tab.seeNo(".tree a", "000099");
@@ -71,6 +72,7 @@ export function registry(workshop) {
     await tab.click(".tree a", "b\\x00\\xff");
     await tab.see(".hex", /00 fe 41 +\.\.A/);
     await tab.see(".facts", /20000000000001, \d+ s left/);
+    await tab.see(".command-bar", "No command for this");
   });
 
   scenario("A Secret stays masked until it is asked for, whatever the address says", async () => {

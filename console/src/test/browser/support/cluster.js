@@ -13,6 +13,8 @@ const JARNETES = JARNETES_RUNTIME
   ? join(JARNETES_RUNTIME, "bin/jarnetes")
   : fileURLToPath(new URL("../../../../../hack/run", import.meta.url));
 
+const PATIENT = { ETCDCTL_DIAL_TIMEOUT: "60s", ETCDCTL_COMMAND_TIMEOUT: "60s" };
+
 /** @param {string | Buffer} bytes */
 export const base64 = (bytes) => Buffer.from(bytes).toString("base64");
 
@@ -47,7 +49,9 @@ export class Cluster {
    * @param {string[]} args
    */
   async serve(...args) {
-    const child = spawn(JARNETES, args, {
+    // The page shows commands by the name under which hack/run was called: not this machine's path.
+    const script = JARNETES_RUNTIME ? 'exec "$@"' : '. "$@"';
+    const child = spawn("bash", ["-c", script, "jarnetes", JARNETES, ...args], {
       cwd: this.folder,
       env: this.#env,
       stdio: ["ignore", "pipe", "inherit"],
@@ -77,7 +81,7 @@ export class Cluster {
    * @param {string[]} args
    */
   async run(program, ...args) {
-    const env = { ...this.#env, JARNETES, KUBECACHEDIR: join(this.folder, "cache") };
+    const env = { ...this.#env, ...PATIENT, JARNETES, KUBECACHEDIR: join(this.folder, "cache") };
     return (await promisify(execFile)(program, args, { cwd: this.folder, env })).stdout;
   }
 

@@ -33,7 +33,7 @@ export function RaftView({ params }) {
 function Cluster({ raft, replay }) {
   const { members } = raft;
   const { button, failure } = useActions();
-  useCommand("etcdctl endpoint status --cluster -w table");
+  useCommand({ commands: ["etcdctl endpoint status --cluster -w table"] });
   const newest = Math.max(...members.map(({ lastIndex }) => lastIndex ?? 0));
   const cards = members.map((member) =>
     h(

@@ -137,7 +137,7 @@ function Raw(props) {
 
 /** @param {Api.History & { written: number }} props */
 function History({ writes, complete, commands, written }) {
-  useCommand(commands[0]);
+  useCommand({ commands });
   const rows = writes.map((write) =>
     h(
       WriteRow,

@@ -91,9 +91,7 @@ function useListing(prefix, params, version) {
     { version },
   );
   const chosen = q ? "" : (params.prefix ?? "");
-  useCommand(
-    prefix === chosen && (params.prefix || !params.key) ? result.data?.commands[0] : undefined,
-  );
+  useCommand(prefix === chosen && (params.prefix || !params.key) ? result.data : undefined);
   const next = result.data?.next;
   return {
     result,
@@ -137,11 +135,11 @@ function Entries({ listing: { result, back, on }, params }) {
  * @returns {Children}
  */
 function Folder({ entry, params }) {
-  const wanted = [params.key, params.prefix].find((key) => key?.startsWith(entry.key));
-  const [open, setOpen] = useState(Boolean(wanted) || entry.key === "/registry/");
-  useLayoutEffect(() => {
-    if (wanted) setOpen(true);
-  }, [wanted && params.key]);
+  /** @param {string | undefined} key */
+  const holds = (key) => key?.startsWith(entry.key) ?? false;
+  const [open, setOpen] = useState(entry.key === "/registry/");
+  useLayoutEffect(() => setOpen((was) => was || holds(params.key)), [params.key]);
+  useLayoutEffect(() => setOpen((was) => was || holds(params.prefix)), [params.prefix]);
   function onClick() {
     setOpen(!open);
     amend({ prefix: open ? null : entry.key });

@@ -41,7 +41,7 @@ function Ripple({ params, info, state, starts }) {
   const writes = result.data?.writes ?? [];
   const first = from ? writes[0] : undefined;
   const chosen = writes.find((write) => writeId(write) === `${params.rev} ${params.key}`) ?? first;
-  useCommand(chosen ? undefined : result.data?.commands[0]);
+  useCommand(chosen ? undefined : result.data);
   return h(
     "div",
     { class: "view ripple" },

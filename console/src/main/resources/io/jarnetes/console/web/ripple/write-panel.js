@@ -54,7 +54,7 @@ export function WritePanel({ write, tab, info: { readOnly } }) {
 function Way({ write: { key, revision } }) {
   const result = useQuery("way", { revision }, { everyMillis: WAY_MILLIS });
   // No command prints the way, so the bar keeps to the write itself.
-  useCommand(useQuery("registry/diff", { key, to: revision }).data?.commands[0]);
+  useCommand(useQuery("registry/diff", { key, to: revision }).data);
   // The server forgets old ways, perhaps while a teacher is still explaining this one.
   const fullest = useRef(result.data);
   if (result.data && result.data.steps.length >= (fullest.current?.steps.length ?? 0))

@@ -38,10 +38,7 @@ export default /** @satisfies {Texts} */ ({
   copied: ["Copied", "已複製"],
   notCopied: ["Select it and copy by hand", "請自行選取並複製"],
   terminal: ["In a terminal", "對應的指令"],
-  noCommand: [
-    "Point at a button to see the command that does the same.",
-    "指向任一按鈕，就能看到效果相同的指令。",
-  ],
+  noCommand: ["No command for this.", "沒有對應的指令。"],
   loading: ["Loading…", "載入中…"],
   failed: ["That didn't work", "操作沒有成功"],
   retrying: ["The page keeps trying by itself.", "頁面會自動重試。"],

@@ -13,7 +13,7 @@ const Bar = createContext(/** @type {{ pin: Show, preview: Show }} */ ({ pin() {
  * @param {{ children?: Children }} props
  */
 export function CommandBar({ children }) {
-  const [pinned, pin] = useState("");
+  const [pinned, pin] = useState(/** @type {string | null} */ (null));
   const [previewed, preview] = useState("");
   const value = useMemo(() => ({ pin, preview }), []);
   const command = previewed || pinned;
@@ -25,16 +25,17 @@ export function CommandBar({ children }) {
       "footer",
       { class: "command-bar" },
       h("strong", null, t("terminal")),
-      command ? h(CommandLine, { command }) : t("noCommand"),
+      command ? h(CommandLine, { command }) : command === "" && t("noCommand"),
     ),
   );
 }
 
-/** @param {string | undefined} command prints what the calling component shows */
-export function useCommand(command) {
+/** @param {Api.Commands | undefined} shown what the calling component shows, once it is loaded */
+export function useCommand(shown) {
+  const command = shown && (shown.commands[0] ?? "");
   const { pin } = useContext(Bar);
   useEffect(() => {
-    if (command) pin(command);
+    if (command !== undefined) pin(command);
   }, [command]);
 }
 

@@ -29,7 +29,7 @@ export function useValuePane({ path, params, readOnly, show, version }) {
   const [secret, setSecret] = useState(false);
   const result = useQuery(path, { ...params, reveal }, { version });
   const command = result.data?.commands[0];
-  useCommand(command);
+  useCommand(result.data);
   const onClick = () => {
     setSecret(true);
     setReveal(!reveal);
