@@ -27,7 +27,7 @@ export function showNode(node, id) {
 
 /** @param {{ block: Api.Block, id: string }} props */
 function Block({ block: { info, text, commands, check }, id }) {
-  const typed = info === "sh" ? [{ command: text.trimEnd(), output: "" }] : commands;
+  const typed = info === "sh" ? commandsOf(text.trimEnd()) : commands;
   return h(
     "div",
     { class: "block" },
@@ -44,4 +44,14 @@ function Block({ block: { info, text, commands, check }, id }) {
     ),
     check !== null && h(Check, { id, check }),
   );
+}
+
+/**
+ * Each line is a command, unless indentation or a here-document says that lines belong together.
+ *
+ * @param {string} script
+ */
+function commandsOf(script) {
+  const commands = /^ |\\$|<</m.test(script) ? [script] : script.split(/\n+/);
+  return commands.map((command) => ({ command, output: "" }));
 }
