@@ -47,7 +47,7 @@ final class TypedShell implements AutoCloseable {
         out = new BufferedReader(new InputStreamReader(process.getInputStream(), UTF_8));
         // Gives each job its own process group, so that signals reach only that job, and creates a
         // folder for output.
-        run("set -m; typed=$(mktemp -d)");
+        run("set -m; typed=$(mktemp -d); : > \"$typed/out\"");
     }
 
     /** Runs a command and waits for it. */
