@@ -56,6 +56,25 @@ class WorkerLabTest {
         lab.tools().until("curl -sm 5 --noproxy '*' " + published, "second\n"::equals);
     }
 
+    /** The README's commands, with the image that needs no internet. */
+    @Test
+    void aDeploymentIsExposedInTheToolsShell() {
+        String typed =
+                """
+                kubectl() { command kubectl -n lab "$@"; }
+                kubectl create deployment site --image=localhost/busybox:1 -- \
+                  sh -c 'hostname > index.html; exec httpd -fvv'
+                kubectl expose deployment site --port=80 --type=NodePort
+                kubectl rollout status deployment site
+                port=$(kubectl get service site -o 'jsonpath={..nodePort}')
+                echo "page: $(curl -s --retry 8 --retry-all-errors "worker-1:$port")"
+                echo "exec: $(kubectl exec deployment/site -- hostname)"
+                """;
+        assertThat(lab.compose("run --rm -T tools bash -ec " + WorkerLab.quoted(typed)))
+                .contains("page: site-", "exec: site-");
+        pods.until("logs deployment/site", "response:200");
+    }
+
     @Test
     void theApiServerReachesPods() {
         for (String pod : new String[] {"first", "second"}) {
