@@ -150,17 +150,41 @@ class StartChecksTest {
     @Test
     void aPromotionThatTheDatabaseLacksIsRepaired() throws Exception {
         try (TestCluster cluster = stoppedAfterASnapshot()) {
-            editMembership(
-                    cluster,
-                    members -> {
-                        Member m = members.members().getFirst();
-                        members.addMember(
-                                new Member(m.id(), m.name(), m.peerUrls(), m.clientUrls(), true));
-                    });
+            editMembership(cluster, members -> demote(members, members.members().getFirst().id()));
             cluster.start(0);
             assertThat(cluster.log(0)).contains("Syncing member in v3store");
             assertThat(cluster.server(0).member().isLearner()).isFalse();
         }
+    }
+
+    @Test
+    void aPromotionAfterTheLastSnapshotIsRepairedOnce() throws Exception {
+        try (TestCluster cluster = TestCluster.plain(dir, 1).startAll()) {
+            int learner = newcomer(cluster);
+            var membership = cluster.clientOf(0).cluster();
+            List<String> urls = Objects.requireNonNull(cluster.initial(learner).get("new"));
+            long id = await(membership.add(urls, true)).member().id();
+            cluster.start(learner);
+            Eventually.until(
+                    "the promotion",
+                    () -> membership.promote(id).handle((_, error) -> error == null).join());
+            cluster.stop(0);
+            editMembership(cluster, members -> demote(members, id));
+            cluster.start(0);
+            assertThat(cluster.server(0).member().stores().cluster().members())
+                    .hasSize(2)
+                    .noneMatch(Member::learner);
+            cluster.stop(0);
+            cluster.start(0);
+            assertThat(cluster.log(0))
+                    .containsOnlyOnce("Forcibly apply member promotion request in v3store")
+                    .containsOnlyOnce("ignore already promoted member in v3store");
+        }
+    }
+
+    private static void demote(RaftCluster members, long id) {
+        Member m = Objects.requireNonNull(members.member(id));
+        members.addMember(new Member(id, m.name(), m.peerUrls(), m.clientUrls(), true));
     }
 
     @Test

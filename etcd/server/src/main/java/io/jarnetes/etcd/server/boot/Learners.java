@@ -11,9 +11,8 @@ import io.jarnetes.etcd.server.apply.Stores;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.membership.MemberJson;
-import java.util.HashSet;
+import io.jarnetes.etcd.storage.membership.RaftCluster;
 import java.util.List;
-import java.util.Set;
 
 /** The checks of learners at a start. */
 final class Learners {
@@ -33,22 +32,37 @@ final class Learners {
      * @param entries those after the snapshot
      */
     static void repair(Stores stores, Snapshot snapshot, List<Entry> entries, Log log) {
-        Set<Long> voters = new HashSet<>(snapshot.metadata().confState().voters());
+        RaftCluster cluster = stores.cluster();
+        for (Member member : cluster.members()) {
+            if (member.learner()
+                    && snapshot.metadata().confState().voters().contains(member.id())) {
+                log.warn("Syncing member in v3store", "member", Ids.hex(member.id()));
+                cluster.promoteMember(member.id());
+            }
+        }
         for (Entry entry : entries) {
             if (entry.type() == EntryType.CONF_CHANGE
                     && entry.index() <= stores.backend().consistentIndex()) {
                 ConfChange change = ConfChange.unmarshal(entry.data());
                 if (change.type() == ConfChangeType.ADD_NODE
                         && MemberJson.isPromote(change.context())) {
-                    voters.add(change.nodeId());
+                    repeatPromotion(cluster, change.nodeId(), log);
                 }
             }
         }
-        for (Member member : stores.cluster().members()) {
-            if (member.learner() && voters.contains(member.id())) {
-                log.warn("Syncing member in v3store", "member", Ids.hex(member.id()));
-                stores.cluster().promoteMember(member.id());
-            }
+    }
+
+    private static void repeatPromotion(RaftCluster cluster, long id, Log log) {
+        Member member = cluster.member(id);
+        if (member == null) {
+            return;
+        }
+        if (member.learner()) {
+            log.info("Forcibly apply member promotion request in v3store", "member", Ids.hex(id));
+            cluster.promoteMember(id);
+        } else {
+            log.info(
+                    "ignore already promoted member in v3store", "promoted-member-id", Ids.hex(id));
         }
     }
 }
