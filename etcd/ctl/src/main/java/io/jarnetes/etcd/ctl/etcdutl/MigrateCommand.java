@@ -135,6 +135,7 @@ final class MigrateCommand {
             }
             write(backend);
             backend.commit();
+            report(refusal != null);
         }
     }
 
@@ -208,6 +209,15 @@ final class MigrateCommand {
         } else {
             backend.put(Bucket.META, key, Meta.key("3." + target + ".0"));
         }
-        log.info("updated storage version", "new-storage-version", "3." + target + ".0");
+    }
+
+    private void report(boolean forced) {
+        if (!forced) {
+            log.info("updated storage version", "new-storage-version", "3." + target + ".0");
+        } else if (target == OLDEST) {
+            log.warn("forcefully cleared storage version");
+        } else {
+            log.warn("forcefully set storage version", "storage-version", "3." + target);
+        }
     }
 }

@@ -206,6 +206,19 @@ class EtcdutlProgramTest {
     }
 
     @Test
+    void aForcedMigrationWarns() {
+        Path data = folder.resolve("restored");
+        assertThat(restore(data)).isZero();
+        assertThat(run("migrate", "--data-dir=" + data, "--target-version=3.7", "--force"))
+                .isZero();
+        assertThat(err.toString(UTF_8))
+                .contains("forcefully set storage version\t{\"storage-version\": \"3.7\"}");
+        assertThat(run("migrate", "--data-dir=" + data, "--target-version=3.5", "--force"))
+                .isZero();
+        assertThat(err.toString(UTF_8)).contains("forcefully cleared storage version");
+    }
+
+    @Test
     void commandsWaitForALockedDatabase() throws Exception {
         Path data = folder.resolve("restored");
         assertThat(restore(data)).isZero();
