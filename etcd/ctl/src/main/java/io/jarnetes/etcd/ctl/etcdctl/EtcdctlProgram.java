@@ -108,6 +108,9 @@ public final class EtcdctlProgram implements Program {
             outGate.shut();
             errGate.shut();
             worker.interrupt();
+            if (stop.asked().isDone()) {
+                stop.closeClients();
+            }
         }
     }
 }

@@ -157,7 +157,9 @@ public final class Session {
                     ExitException.BAD_CONNECTION, "etcdclient: no available endpoints");
         }
         try {
-            return new Client(which, clientLog(logger));
+            Client client = new Client(which, clientLog(logger));
+            tool.stop().closeAtEnd(client);
+            return client;
         } catch (TlsException e) {
             throw new ExitException(ExitException.BAD_ARGS, Bytes.of("" + e.getMessage()), e);
         } catch (ClientException e) {

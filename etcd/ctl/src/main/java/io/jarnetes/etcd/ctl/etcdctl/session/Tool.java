@@ -1,11 +1,14 @@
 package io.jarnetes.etcd.ctl.etcdctl.session;
 
 import io.jarnetes.base.Invocation;
+import io.jarnetes.etcd.ctl.client.Client;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * The context shared by all commands of one call.
@@ -47,8 +50,11 @@ public record Tool(
      * way.
      */
     public static final class Stop {
+        private static final long CLOSE_MILLIS = 200;
+
         private final CompletableFuture<Void> asked;
         private final CompletableFuture<Integer> status;
+        private final Queue<Client> clients = new ConcurrentLinkedQueue<>();
         private volatile boolean handled;
 
         /**
@@ -68,6 +74,28 @@ public record Tool(
         public CompletableFuture<Void> handle() {
             handled = true;
             return asked;
+        }
+
+        void closeAtEnd(Client client) {
+            clients.add(client);
+        }
+
+        /**
+         * Closes the connections of an interrupted command. The JVM would otherwise wait 300 ms for
+         * the threads that read them, and the members would keep its watches until then.
+         */
+        public void closeClients() {
+            // Closing a TLS socket waits for its writer, which may be stuck on a paused member.
+            Thread closer =
+                    Thread.ofPlatform()
+                            .daemon()
+                            .name("etcdctl-close")
+                            .start(() -> clients.forEach(Client::close));
+            try {
+                closer.join(CLOSE_MILLIS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
         }
 
         public boolean isHandled() {
