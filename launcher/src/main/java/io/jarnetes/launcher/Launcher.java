@@ -36,15 +36,19 @@ public final class Launcher {
                 // Windows has no SIGHUP.
             }
         }
-        HeapKeeper.start();
-        configureNetty();
-        JavaLogs.install();
+        prepareProcess();
         List<String> words = List.of(args);
         int status = run(words, System.getenv(), stop);
         System.out.flush();
         System.err.flush();
         // Ends the process even if libraries have left non-daemon threads running.
         Runtime.getRuntime().halt(status);
+    }
+
+    static void prepareProcess() {
+        HeapKeeper.start();
+        configureNetty();
+        JavaLogs.install();
     }
 
     /** Switches off what slows Netty down and what nothing here needs. */
@@ -61,8 +65,7 @@ public final class Launcher {
         System.setProperty(property, System.getProperty(property, value));
     }
 
-    private static int run(
-            List<String> words, Map<String, String> env, CompletableFuture<Void> stop) {
+    static int run(List<String> words, Map<String, String> env, CompletableFuture<Void> stop) {
         CommandName command =
                 CommandName.of(env, System.getProperty("sun.java.command", ""), words);
         CommandLine line = CommandLine.of(words);

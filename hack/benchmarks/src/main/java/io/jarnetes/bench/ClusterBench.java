@@ -22,14 +22,13 @@ final class ClusterBench {
      * Both sides get etcd 3.5's snapshot count: by default ours keeps fewer entries, and so needs
      * less memory.
      */
-    private static final List<String> FLAGS =
+    static final List<String> FLAGS =
             List.of("--quota-backend-bytes=8589934592", "--snapshot-count=100000");
 
     private final Run run;
     private final Contender ours;
     private final Contender theirs;
     private final int rounds;
-    private final int rampMillis;
     private final int measureMillis;
     private final int puts;
     private final String method;
@@ -39,7 +38,6 @@ final class ClusterBench {
         ours = run.programs().ours("etcd");
         theirs = run.programs().theirs("etcd");
         rounds = run.rounds(5, 3);
-        rampMillis = run.size(300, 200, 0);
         measureMillis = run.size(1_500, 600, 200);
         puts = run.size(150_000, 150_000, 500);
         method =
@@ -52,8 +50,8 @@ final class ClusterBench {
 
     void run() throws IOException, InterruptedException {
         if (run.wants(Section.WRITES, Section.READS)) {
-            try (Fleet a = start(ours, 1);
-                    Fleet b = start(theirs, 1)) {
+            try (Fleet a = start(run, ours, 1);
+                    Fleet b = start(run, theirs, 1)) {
                 Side our = fill(a, true);
                 Side their = fill(b, false);
                 run.measure(
@@ -69,7 +67,7 @@ final class ClusterBench {
             }
         }
         if (run.wants(Section.TOGETHER, Section.THREE)) {
-            try (Fleet b = start(theirs, 3)) {
+            try (Fleet b = start(run, theirs, 3)) {
                 Side their = fill(b, false);
                 run.measure(
                         Section.TOGETHER,
@@ -82,7 +80,8 @@ final class ClusterBench {
         failover();
     }
 
-    private Fleet start(Contender contender, int members) throws IOException, InterruptedException {
+    static Fleet start(Run run, Contender contender, int members)
+            throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory(run.work(), "members");
         return Fleet.start(contender, folder, members, run.loops(), FLAGS);
     }
@@ -127,7 +126,7 @@ final class ClusterBench {
     }
 
     private void three(Figures figures, Side their) throws IOException, InterruptedException {
-        try (Fleet a = start(ours, 3)) {
+        try (Fleet a = start(run, ours, 3)) {
             Pair pair = new Pair(figures, "cluster.three", fill(a, true), their);
             pair.memory();
             pair.compare("put", Workload.put(), 1, 100, 1000);
@@ -144,8 +143,8 @@ final class ClusterBench {
                 theirs.name(),
                 "From `kill -9` of the leader to the next put. Rounds: " + kills + ".",
                 figures -> {
-                    try (Fleet a = start(ours, 3);
-                            Fleet b = start(theirs, 3)) {
+                    try (Fleet a = start(run, ours, 3);
+                            Fleet b = start(run, theirs, 3)) {
                         new Failover(figures, run.loops()).run(kills, a, b);
                     }
                 });
@@ -172,18 +171,15 @@ final class ClusterBench {
             // Filling has already warmed up the compilers for puts.
             if (!operation.equals("put")) {
                 for (Side side : sides) {
-                    sample(workload, 100, side.fleet, run.size(4_000, 1_000, 200));
+                    sample(run, workload, 100, side.fleet, run.size(4_000, 1_000, 200));
                 }
             }
             for (int clients : clientCounts) {
                 String name = prefix + "." + operation + "." + clients;
                 for (int round = 0; round < rounds; round++) {
                     for (Side side : sides) {
-                        Sample sample = sample(workload, clients, side.fleet, measureMillis);
-                        figures.add(name + ".rate", "/s", side.our, sample.rate());
-                        figures.add(name + ".p50", "ms", side.our, sample.p50());
-                        figures.add(name + ".p99", "ms", side.our, sample.p99());
-                        figures.add(name + ".cpu", "µs per operation", side.our, sample.cpu());
+                        sample(run, workload, clients, side.fleet, measureMillis)
+                                .addTo(figures, name, side.our);
                     }
                 }
             }
@@ -195,7 +191,7 @@ final class ClusterBench {
                 for (Side side : sides) {
                     try (Connections all = side.fleet.connect(10);
                             WatchLoad load = WatchLoad.start(all, WATCHERS)) {
-                        TimeUnit.MILLISECONDS.sleep(rampMillis);
+                        rampUp(run);
                         Sample sample = load.measure(measureMillis, side.fleet::cpuMicros);
                         figures.add(name + ".rate", "events/s", side.our, sample.rate());
                         figures.add(name + ".cpu", "µs per event", side.our, sample.cpu());
@@ -205,13 +201,17 @@ final class ClusterBench {
         }
     }
 
-    private Sample sample(Workload workload, int clients, Fleet fleet, int millis)
+    static Sample sample(Run run, Workload workload, int clients, Fleet fleet, int millis)
             throws InterruptedException {
         int connections = Math.min(clients, fleet.ports().size() == 1 ? 10 : 12);
         try (Connections all = fleet.connect(connections);
                 Load load = Load.start(workload, all, clients)) {
-            TimeUnit.MILLISECONDS.sleep(rampMillis);
+            rampUp(run);
             return load.measure(millis, fleet::cpuMicros);
         }
+    }
+
+    private static void rampUp(Run run) throws InterruptedException {
+        TimeUnit.MILLISECONDS.sleep(run.size(300, 200, 0));
     }
 }

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -38,22 +39,27 @@ final class Fleet implements AutoCloseable {
     private final boolean together;
     private long launchedNanos;
 
-    private Fleet(
+    /**
+     * A cluster whose members aren't started yet.
+     *
+     * @param ports the client ports of all members, then their peer ports
+     */
+    Fleet(
             Contender contender,
             Path work,
-            int members,
+            List<Integer> ports,
             boolean together,
             EventLoopGroup loops,
-            List<String> flags)
-            throws IOException {
+            List<String> flags) {
         this.contender = contender;
         this.work = work;
         this.loops = loops;
         this.flags = flags;
         this.together = together;
-        List<Integer> ports = FreePorts.take(2 * members);
+        int members = ports.size() / 2;
         clientPorts = ports.subList(0, members);
         peerPorts = ports.subList(members, 2 * members);
+        processes.addAll(Collections.nCopies(together ? 0 : members, null));
     }
 
     /** Starts a process for each member and waits until the cluster accepts puts. */
@@ -69,10 +75,7 @@ final class Fleet implements AutoCloseable {
     static Fleet launchAll(
             Contender contender, Path work, int members, EventLoopGroup loops, List<String> flags)
             throws IOException {
-        Fleet fleet = new Fleet(contender, work, members, false, loops, flags);
-        for (int i = 0; i < members; i++) {
-            fleet.processes.add(null);
-        }
+        Fleet fleet = new Fleet(contender, work, FreePorts.take(2 * members), false, loops, flags);
         for (int i = 0; i < members; i++) {
             fleet.launch(i);
         }
@@ -83,7 +86,7 @@ final class Fleet implements AutoCloseable {
     static Fleet startTogether(
             Contender contender, Path work, int members, EventLoopGroup loops, List<String> flags)
             throws IOException, InterruptedException {
-        Fleet fleet = new Fleet(contender, work, members, true, loops, flags);
+        Fleet fleet = new Fleet(contender, work, FreePorts.take(2 * members), true, loops, flags);
         List<String> words = new ArrayList<>(contender.command());
         for (int i = 0; i < members; i++) {
             words.add(Members.SEPARATOR);
@@ -122,7 +125,11 @@ final class Fleet implements AutoCloseable {
 
     /** Starts a member that isn't running. */
     void launch(int member) throws IOException {
-        List<String> words = new ArrayList<>(contender.command());
+        launch(member, contender);
+    }
+
+    void launch(int member, Contender program) throws IOException {
+        List<String> words = new ArrayList<>(program.command());
         words.addAll(arguments(member));
         launchedNanos = System.nanoTime();
         processes.set(member, spawn(words, "m" + member));
@@ -150,6 +157,13 @@ final class Fleet implements AutoCloseable {
         return clientPorts;
     }
 
+    /** The members' client URLs, separated by commas. */
+    String endpoints() {
+        return clientPorts.stream()
+                .map(port -> "http://127.0.0.1:" + port)
+                .collect(Collectors.joining(","));
+    }
+
     Connections connect(int count) {
         return new Connections(loops, clientPorts, count);
     }
@@ -157,6 +171,10 @@ final class Fleet implements AutoCloseable {
     /** The CPU time of all processes since their start. */
     double cpuMicros() {
         return running().stream().mapToDouble(p -> Proc.cpuMicros(p.pid())).sum();
+    }
+
+    List<Long> pids() {
+        return running().stream().map(Process::pid).toList();
     }
 
     double rssMib() {

@@ -3,7 +3,9 @@ package io.jarnetes.bench;
 import io.jarnetes.bench.apiserver.ApiserverBench;
 import io.jarnetes.bench.apiserver.FirstCreations;
 import io.jarnetes.bench.controlplane.DefinitionsBench;
+import io.jarnetes.bench.controlplane.GrowthBench;
 import io.jarnetes.bench.controlplane.IdleBench;
+import io.jarnetes.bench.controlplane.PodsBench;
 import io.jarnetes.bench.controlplane.SchedulerBench;
 import io.jarnetes.bench.controlplane.StartupBench;
 import io.jarnetes.bench.controlplane.StreamsBench;
@@ -130,6 +132,8 @@ final class Main {
             case "startup" -> StartupBench.run(run);
             case "idle" -> IdleBench.run(run);
             case "scheduler" -> new SchedulerBench(run).run();
+            case "pods" -> PodsBench.run(run);
+            case "growth" -> new GrowthBench(run).run();
             case "definitions" -> new DefinitionsBench(run).run();
             case "streams" -> StreamsBench.run(run);
             case "testing" -> new JavaTestsBench(run).run();
@@ -140,6 +144,8 @@ final class Main {
                 FirstPuts.run(run);
             }
             case "cluster" -> new ClusterBench(run).run();
+            case "go-client" -> new GoClientBench(run).run();
+            case "network" -> new NetworkBench(run).run();
             case "storage" -> new StorageBench(run).run();
             default -> throw new IllegalArgumentException("unknown area " + area);
         }

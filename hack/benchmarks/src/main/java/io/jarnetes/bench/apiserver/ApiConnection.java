@@ -56,8 +56,16 @@ final class ApiConnection implements AutoCloseable {
         this.channel = channel;
     }
 
+    /** Opens connections. */
+    interface Source {
+        ApiConnection connect() throws IOException, InterruptedException;
+    }
+
     /** Receives an answer, on the event loop of its connection. */
     interface Answer {
+
+        /** Called when the headers have come. */
+        default void begin() {}
 
         /**
          * Receives a part of the body, which the connection releases afterwards. Most callers need
@@ -246,6 +254,8 @@ final class ApiConnection implements AutoCloseable {
                     status = code == null ? status : Integer.parseInt(code.toString());
                     if (head.isEndStream()) {
                         end(status);
+                    } else {
+                        answer.begin();
                     }
                 }
                 case Http2DataFrame data -> {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * A kube-apiserver in a process on this machine. Several can share one etcd, each with its own
  * prefix.
  */
-final class ApiProcess implements AutoCloseable {
+final class ApiProcess implements ApiConnection.Source, AutoCloseable {
     static final int READY_SECONDS = 120;
 
     private static final long TRY_MILLIS = 50;
@@ -61,6 +61,18 @@ final class ApiProcess implements AutoCloseable {
             int readySeconds)
             throws IOException, InterruptedException {
         int port = FreePorts.take(1).getFirst();
+        return start(contender, work, pki, etcdFlags, loops, readySeconds, port);
+    }
+
+    static ApiProcess start(
+            Contender contender,
+            Path work,
+            Path pki,
+            List<String> etcdFlags,
+            EventLoopGroup loops,
+            int readySeconds,
+            int port)
+            throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(contender.command());
         words.addAll(
                 List.of(
@@ -128,13 +140,18 @@ final class ApiProcess implements AutoCloseable {
         }
     }
 
-    ApiConnection connect() throws IOException, InterruptedException {
+    @Override
+    public ApiConnection connect() throws IOException, InterruptedException {
         return ApiConnection.open(loops, tls, port);
     }
 
     /** The CPU time that the process has used since its start. */
     double cpuMicros() {
         return Proc.cpuMicros(process.pid());
+    }
+
+    long pid() {
+        return process.pid();
     }
 
     double rssMib() {

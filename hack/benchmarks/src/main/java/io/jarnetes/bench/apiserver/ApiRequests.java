@@ -2,6 +2,7 @@ package io.jarnetes.bench.apiserver;
 
 import io.jarnetes.bench.measure.Histogram;
 import io.jarnetes.bench.measure.Sample;
+import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
+import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -19,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ApiRequests implements AutoCloseable {
     private static final int CONNECTIONS = 8;
-    private static final int CLIENTS = 64;
+    static final int CLIENTS = 64;
 
     private final List<ApiConnection> connections = new ArrayList<>();
 
-    ApiRequests(ApiProcess server) throws IOException, InterruptedException {
+    ApiRequests(ApiConnection.Source server) throws IOException, InterruptedException {
         for (int i = 0; i < CONNECTIONS; i++) {
             connections.add(server.connect());
         }
@@ -44,6 +46,9 @@ final class ApiRequests implements AutoCloseable {
         /** The body of the request with this number; null for none. */
         interface Body {
             byte @Nullable [] of(long number);
+
+            /** Receives a part of the answer, for a body that depends on the last answer. */
+            default void answered(ByteBuf part) {}
         }
     }
 
@@ -54,19 +59,26 @@ final class ApiRequests implements AutoCloseable {
      */
     Sample run(Form form, long first, long count, DoubleSupplier cpuMicros)
             throws InterruptedException {
-        return run(form, first, number -> number < first + count, cpuMicros);
+        return run(_ -> form, first, number -> number < first + count, cpuMicros);
     }
 
     /** Sends requests for some time, and waits for all answers. */
     Sample runFor(Form form, long millis, DoubleSupplier cpuMicros) throws InterruptedException {
+        return runFor(_ -> form, millis, cpuMicros);
+    }
+
+    /** The same with a form for each client. */
+    Sample runFor(IntFunction<Form> forms, long millis, DoubleSupplier cpuMicros)
+            throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-        return run(form, 0, number -> System.nanoTime() - end < 0, cpuMicros);
+        return run(forms, 0, number -> System.nanoTime() - end < 0, cpuMicros);
     }
 
     /**
      * @param wanted whether the request with a number is still to be sent
      */
-    private Sample run(Form form, long first, LongPredicate wanted, DoubleSupplier cpuMicros)
+    private Sample run(
+            IntFunction<Form> forms, long first, LongPredicate wanted, DoubleSupplier cpuMicros)
             throws InterruptedException {
         AtomicLong next = new AtomicLong(first);
         AtomicInteger refusal = new AtomicInteger(-1);
@@ -79,7 +91,7 @@ final class ApiRequests implements AutoCloseable {
             histograms.add(histogram);
             new Client(
                             connections.get(i % CONNECTIONS),
-                            form,
+                            forms.apply(i),
                             next,
                             wanted,
                             refusal,
@@ -91,6 +103,7 @@ final class ApiRequests implements AutoCloseable {
         long nanos = System.nanoTime() - start;
         double used = cpuMicros.getAsDouble() - cpu;
         if (refusal.get() >= 0) {
+            Form form = forms.apply(0);
             throw new IllegalStateException(
                     form.method + " " + form.path.of(first) + " ended with " + refusal.get());
         }
@@ -145,6 +158,11 @@ final class ApiRequests implements AutoCloseable {
             began = System.nanoTime();
             connection.send(
                     form.method, form.path.of(number), ApiObjects.JSON, form.body.of(number), this);
+        }
+
+        @Override
+        public void data(ByteBuf part) {
+            form.body.answered(part);
         }
 
         @Override

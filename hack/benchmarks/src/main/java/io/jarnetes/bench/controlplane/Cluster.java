@@ -5,6 +5,7 @@ import io.jarnetes.bench.measure.Processes;
 import io.jarnetes.bench.measure.Progress;
 import io.jarnetes.bench.measure.Run;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import java.util.function.Predicate;
 
 /** A control plane in a folder. It can be started again after it was stopped or killed. */
 abstract sealed class Cluster implements AutoCloseable
-        permits OurCluster, WorkerCluster, UpstreamCluster {
+        permits OurCluster, RenewableCluster, WorkerCluster, UpstreamCluster {
     private static final long WAIT_MILLIS = 300_000;
     private static final long STOP_SECONDS = 10;
     private static final int LOG_END_CHARS = 2_000;
@@ -60,7 +61,7 @@ abstract sealed class Cluster implements AutoCloseable
     abstract double start() throws IOException, InterruptedException;
 
     final boolean our() {
-        return this instanceof OurCluster;
+        return !(this instanceof UpstreamCluster);
     }
 
     final List<String> up() {
@@ -87,6 +88,13 @@ abstract sealed class Cluster implements AutoCloseable
     /** The process that was started last. */
     final long lastPid() {
         return children.getLast().process.pid();
+    }
+
+    /** Sends an empty line to the process that was started last. */
+    final void sendLine() throws IOException {
+        OutputStream input = children.getLast().process.getOutputStream();
+        input.write('\n');
+        input.flush();
     }
 
     final void awaitLine(Path log, String words) throws IOException, InterruptedException {
@@ -117,7 +125,7 @@ abstract sealed class Cluster implements AutoCloseable
         }
     }
 
-    private static String read(Path log) throws IOException {
+    static String read(Path log) throws IOException {
         return Files.readString(log, StandardCharsets.ISO_8859_1);
     }
 

@@ -2,7 +2,6 @@ package io.jarnetes.bench.controlplane;
 
 import io.jarnetes.bench.measure.Options;
 import io.jarnetes.bench.measure.Processes;
-import io.jarnetes.bench.measure.Progress;
 import io.jarnetes.bench.measure.Run;
 import io.jarnetes.bench.report.Figures;
 import io.jarnetes.bench.report.Section;
@@ -12,6 +11,7 @@ import java.io.IOException;
 public final class SchedulerBench {
     private final Run run;
     private final int step;
+    private final Deployments deployments;
     private final int pods;
     private final int large;
     private final int fewNodes;
@@ -20,6 +20,7 @@ public final class SchedulerBench {
     public SchedulerBench(Run run) {
         this.run = run;
         step = run.size(Options.POD_STEP, Options.POD_STEP / 2, 5);
+        deployments = new Deployments(step);
         pods = run.options().number("--pods", run.size(5_000, 1_000, 10));
         large = run.options().number("--large", run.size(5_000, 1_000, 10));
         fewNodes = run.size(100, 100, 2);
@@ -51,44 +52,22 @@ public final class SchedulerBench {
     private void cost(Figures figures, boolean our) throws IOException, InterruptedException {
         try (Cluster cluster = Cluster.fresh(run, our, 1, fewNodes)) {
             cluster.start();
-            deploy(cluster, "warm", step);
+            deployments.deploy(cluster, "warm", step);
             cluster.kubectl("delete", "deployment", "warm-0", "--cascade=foreground");
-            figures.add("scheduler.cpu.first", "ms", our, deploy(cluster, "first", step));
-            figures.add("scheduler.cpu", "ms", our, deploy(cluster, "rest", pods - step));
+            figures.add(
+                    "scheduler.cpu.first", "ms", our, deployments.deploy(cluster, "first", step));
+            figures.add(
+                    "scheduler.cpu", "ms", our, deployments.deploy(cluster, "rest", pods - step));
         }
     }
 
     private void rate(Figures figures, boolean our) throws IOException, InterruptedException {
         try (Cluster cluster = Cluster.fresh(run, our, 1, manyNodes)) {
             cluster.start();
-            deploy(cluster, "warm", step);
+            deployments.deploy(cluster, "warm", step);
             long began = System.nanoTime();
-            deploy(cluster, "large", large);
+            deployments.deploy(cluster, "large", large);
             figures.add("scheduler.rate", "/s", our, large * 1e3 / Processes.millisSince(began));
         }
-    }
-
-    /** Waits until all Pods are ready, and returns the milliseconds of CPU time for each. */
-    private double deploy(Cluster cluster, String name, int count)
-            throws IOException, InterruptedException {
-        Progress.say(
-                "%s: %d Pods on %d nodes"
-                        .formatted(cluster.our() ? "ours" : "upstream", count, cluster.nodes));
-        double before = cluster.cpuMillis();
-        for (int i = 0; i < count / step; i++) {
-            cluster.kubectl(
-                    "create",
-                    "deployment",
-                    name + "-" + i,
-                    "--image=registry.example/pause:3.10",
-                    "--replicas=" + step);
-        }
-        for (int i = 0; i < count / step; i++) {
-            cluster.awaitKubectl(
-                    "wait",
-                    "deployment/" + name + "-" + i,
-                    "--for=jsonpath={.status.readyReplicas}=" + step);
-        }
-        return (cluster.cpuMillis() - before) / count;
     }
 }

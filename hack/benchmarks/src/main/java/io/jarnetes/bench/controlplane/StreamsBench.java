@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -91,9 +90,9 @@ public final class StreamsBench {
         }
         breakOffStreams(ours, streams / 5);
         Figures memory = figures.besideItself("before the streams");
-        memory.add("streams.heap", "MiB", false, liveHeapMib(ours));
+        memory.add("streams.heap", "MiB", false, Processes.liveHeapMib(ours.pid()));
         breakOffStreams(ours, streams);
-        memory.add("streams.heap", "MiB", true, liveHeapMib(ours));
+        memory.add("streams.heap", "MiB", true, Processes.liveHeapMib(ours.pid()));
     }
 
     private void round(Server server, Figures figures) throws IOException, InterruptedException {
@@ -175,13 +174,5 @@ public final class StreamsBench {
                 }
             }
         }
-    }
-
-    private static double liveHeapMib(Server server) throws IOException, InterruptedException {
-        String jcmd = Path.of(Programs.JAVA).resolveSibling("jcmd").toString();
-        String histogram =
-                Processes.output(List.of(jcmd, String.valueOf(server.pid()), "GC.class_histogram"));
-        // The last number is the sum of all bytes.
-        return Double.parseDouble(histogram.substring(histogram.lastIndexOf(' ') + 1)) / MIB;
     }
 }

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reads a process's figures from Linux's /proc. */
 public final class Proc {
@@ -18,7 +19,26 @@ public final class Proc {
 
     /** The user and system time of all threads since the start, in microseconds. */
     public static double cpuMicros(long pid) {
-        String stat = read(pid, "stat");
+        return cpuMicros(read(pid, "stat"));
+    }
+
+    /** The same for a JVM, less the time of its running compiler threads. */
+    public static double cpuMicrosWithoutCompilers(long pid) throws IOException {
+        double micros = cpuMicros(pid);
+        try (Stream<Path> threads = Files.list(Path.of("/proc/" + pid + "/task"))) {
+            for (Path thread : threads.toList()) {
+                try {
+                    String stat = Files.readString(thread.resolve("stat"));
+                    micros -= stat.contains(" CompilerThre)") ? cpuMicros(stat) : 0;
+                } catch (IOException e) {
+                    // This thread has just ended.
+                }
+            }
+        }
+        return micros;
+    }
+
+    private static double cpuMicros(String stat) {
         // The name is in parentheses and may contain anything, so look for the last one.
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
         return (Long.parseLong(fields[UTIME]) + Long.parseLong(fields[STIME])) * MICROS_A_TICK;

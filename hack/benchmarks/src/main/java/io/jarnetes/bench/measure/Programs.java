@@ -68,6 +68,11 @@ public record Programs(Path top, Path jar, Path peers, Path base, String baseNam
                 main.getName());
     }
 
+    /** The path of one of the programs in Go that hack/lib has for benchmarks. */
+    public String tool(String name) {
+        return peers.resolve(name + "/usr/bin/" + name).toString();
+    }
+
     /** The path of one of upstream's programs. */
     public String upstream(String program) {
         Path path =

@@ -24,12 +24,13 @@ public final class Page {
 
             1. **Start of a control plane:** {startup.fresh}; a restart {startup.restart}.
             2. **Idle:** {idle.up.rss}, and {idle.up}.
-            3. **Pods that become ready:** {scheduler.rate}; CPU time for each {scheduler.cpu}.
+            3. **Pods that become ready:** 3,000 on 100 nodes {pods.rate}, with {pods.cpu}; \
+            on 1,000 nodes {scheduler.rate}.
             4. **Restart with many definitions, until one is served:** {definitions.restart.served}.
             5. **API server:** creates Pods at {apiserver.create.pod.rate}, and lists them in \
             {apiserver.list.pods.json.time}.
             6. **Puts to etcd:** one member {cluster.one.put.100.rate}; three \
-            {cluster.three.put.100.rate}.
+            {cluster.three.put.100.rate}, and from clients in Go {go.put.rate}.
             7. **One call of etcdctl:** {etcdctl.get}.
             8. **Worse than the other side:** %s.
             9. **Limits missed:** %s.

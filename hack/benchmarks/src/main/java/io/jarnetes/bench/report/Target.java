@@ -37,6 +37,7 @@ public record Target(double must, double aim, boolean more) {
     }
 
     private boolean holds(double ratio, double limit) {
-        return Double.isFinite(ratio) && (more ? ratio >= limit : ratio <= limit);
+        // A negative cost is a faulty measurement.
+        return Double.isFinite(ratio) && ratio >= 0 && (more ? ratio >= limit : ratio <= limit);
     }
 }

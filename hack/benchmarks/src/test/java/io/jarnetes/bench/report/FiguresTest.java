@@ -23,6 +23,7 @@ class FiguresTest {
     @CsvSource(
             delimiter = ';',
             value = {
+                "time;ms;-50;MISSED",
                 "time;ms;50;aim held",
                 "time;ms;100;must held",
                 "time;ms;150;must held, worse",

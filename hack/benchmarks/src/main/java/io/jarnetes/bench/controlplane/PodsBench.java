@@ -1,0 +1,47 @@
+package io.jarnetes.bench.controlplane;
+
+import io.jarnetes.bench.measure.Options;
+import io.jarnetes.bench.measure.Processes;
+import io.jarnetes.bench.measure.Run;
+import io.jarnetes.bench.report.Figures;
+import io.jarnetes.bench.report.Section;
+import java.io.IOException;
+
+/** {@code hack/bench pods}: how long a user waits for 3,000 Pods in a new cluster. */
+public final class PodsBench {
+    private PodsBench() {}
+
+    public static void run(Run run) throws IOException, InterruptedException {
+        int pods = run.size(3_000, 3_000, 10);
+        int nodes = run.size(100, 100, 2);
+        int rounds = run.rounds(3, 1);
+        Deployments deployments = new Deployments(run.size(Options.POD_STEP, Options.POD_STEP, 5));
+        String method =
+                """
+                A new control plane with one member of etcd and %d nodes gets %,d Pods at once, in
+                Deployments of %d, with nothing to warm it up. Measured until all are ready. Rounds: %d.
+                """
+                        .formatted(nodes, pods, deployments.step(), rounds);
+        run.measure(
+                Section.PODS,
+                Cluster.peer(run),
+                method,
+                figures -> {
+                    for (int turn = 0; turn < 2 * rounds; turn++) {
+                        try (Cluster cluster = Cluster.fresh(run, turn % 2 == 0, 1, nodes)) {
+                            measure(figures, cluster, deployments, pods);
+                        }
+                    }
+                });
+    }
+
+    private static void measure(Figures figures, Cluster cluster, Deployments deployments, int pods)
+            throws IOException, InterruptedException {
+        cluster.start();
+        long began = System.nanoTime();
+        double cpu = deployments.deploy(cluster, "web", pods);
+        figures.add("pods.rate", "/s", cluster.our(), pods * 1e3 / Processes.millisSince(began));
+        figures.add("pods.cpu", "ms per Pod", cluster.our(), cpu);
+        figures.add("pods.rss", "MiB", cluster.our(), cluster.rssMib());
+    }
+}
