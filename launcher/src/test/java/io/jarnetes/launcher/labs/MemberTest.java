@@ -49,6 +49,16 @@ class MemberTest {
                         "member: etcd-0 isn't running");
     }
 
+    /** This {@code ps} sees what the real one sees during an exec. */
+    @Test
+    void aStartFailsOnlyIfTheProcessHasEnded() throws IOException {
+        assertThat(
+                        type(
+                                "(ps() { echo '[bash]'; }; export -f ps; member start 0)",
+                                "(etcd() { echo broken; }; export -f etcd; member start 2)"))
+                .containsExactly("", "member: etcd-2 has ended: broken");
+    }
+
     @Test
     void anOldProcessIdIsNotSignalled() throws IOException {
         assertThat(type("echo $$ > etcd-1.pid; member kill 1", "echo alive"))
