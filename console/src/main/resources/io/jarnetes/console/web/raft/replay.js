@@ -1,5 +1,5 @@
 import { Fragment, h } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { formatMillis, t } from "../core/language.js";
 import { linkWith } from "../core/route.js";
 import { keepInSight, moveByArrows } from "../ui/controls.js";
@@ -35,7 +35,8 @@ export function Replay({ members, recording, start }) {
   const [position, setPosition] = useState(0);
   const [playing, setPlaying] = useState(true);
   const advancing = playing && position < steps.length - 1;
-  useEffect(() => {
+  // A later effect would leave the timer a moment in which it can undo a click on a step.
+  useLayoutEffect(() => {
     const timer = advancing ? setTimeout(() => setPosition(position + 1), STEP_MILLIS) : undefined;
     return () => clearTimeout(timer);
   }, [advancing, position]);

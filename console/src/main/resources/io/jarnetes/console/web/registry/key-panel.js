@@ -45,7 +45,8 @@ function Stored({ params, info: { readOnly }, state, value }) {
   const history = useQuery(
     "registry/history",
     { key },
-    { version: `${written} ${state.compacted}` },
+    // The value comes from etcd, and may be ahead of the journal, from which the history comes.
+    { version: `${Math.min(written, state.revision)} ${state.compacted}` },
   );
   const write = history.data?.writes.find(({ revision }) => revision === written);
   const tabs = {

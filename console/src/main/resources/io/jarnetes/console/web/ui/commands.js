@@ -1,5 +1,5 @@
 import { createContext, h } from "preact";
-import { useContext, useEffect, useMemo, useState } from "preact/hooks";
+import { useContext, useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
 import { t } from "../core/language.js";
 import { Icon } from "./icon.js";
 
@@ -34,7 +34,8 @@ export function CommandBar({ children }) {
 export function useCommand(shown) {
   const command = shown && (shown.commands[0] ?? "");
   const { pin } = useContext(Bar);
-  useEffect(() => {
+  // A later effect could replace the command of a button that has got the focus meanwhile.
+  useLayoutEffect(() => {
     if (command !== undefined) pin(command);
   }, [command]);
 }
