@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:http";
-import { Tab } from "./support/browser.js";
 import { scenariosIn } from "./support/scenario.js";
 
 /** @param {import("./support/workshop.js").Workshop} workshop */
@@ -13,8 +12,8 @@ export function access(workshop) {
 
   scenario(
     "Without the token the page is locked; with it, the token leaves the address",
-    async () => {
-      const guest = await Tab.open(browser, origin);
+    async (openGuest) => {
+      const guest = await openGuest(browser, origin);
       await guest.see(".empty", "locked");
       await guest.page.goto(`${origin}/?token=wrong`);
       await guest.see(".empty", "locked");
@@ -26,7 +25,6 @@ export function access(workshop) {
         cookies.map(({ httpOnly, sameSite }) => [httpOnly, sameSite]),
         [[true, "Strict"]],
       );
-      await guest.close();
     },
   );
 

@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { Tab } from "./support/browser.js";
 import { scenariosIn } from "./support/scenario.js";
 
 /** @param {import("./support/workshop.js").Workshop} workshop */
@@ -8,18 +7,38 @@ export function shell(workshop) {
   const { browser, cluster, tab, page } = workshop;
   const scenario = scenariosIn(tab);
 
-  scenario("A copied address shows the same to another browser, in its language", async () => {
-    const rev = String(await cluster.put("shared", "then"));
-    await cluster.put("shared", "now");
-    await tab.visit("registry", { key: "shared", rev });
-    await tab.see(".code", "then");
-    const { search, hash } = new URL(await tab.copy('[title="Copy this view\'s address"]'));
-    assert.equal(search, "");
-    const other = await Tab.open(browser, cluster.address + hash, { locale: "zh-TW" });
-    await other.see(".code", "then");
-    await other.see("button", "回到現在");
-    await other.close();
-  });
+  scenario(
+    "A copied address shows the same to another browser, in its language",
+    async (openGuest) => {
+      const rev = String(await cluster.put("shared", "then"));
+      await cluster.put("shared", "now");
+      await tab.visit("registry", { key: "shared", rev });
+      await tab.see(".code", "then");
+      const { search, hash } = new URL(await tab.copy('[title="Copy this view\'s address"]'));
+      assert.equal(search, "");
+      const other = await openGuest(browser, cluster.address + hash, { locale: "zh-TW" });
+      await other.see(".code", "then");
+      await other.see("button", "回到現在");
+    },
+  );
+
+  scenario(
+    "A page that loses a module reloads once, and then says what to do",
+    async (openGuest) => {
+      const guest = await openGuest(browser, "about:blank");
+      let losses = 2;
+      await guest.page.route("**/shell/app.js", (route) =>
+        losses-- > 0 ? route.abort() : route.continue(),
+      );
+      await Promise.all([
+        guest.page.waitForEvent("requestfailed", () => losses === 0),
+        guest.page.goto(cluster.address, { waitUntil: "commit" }),
+      ]);
+      await guest.see("body", "Please reload");
+      await guest.page.reload();
+      await guest.see(".status", "Live");
+    },
+  );
 
   scenario("Language and theme are kept", async () => {
     const background = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);

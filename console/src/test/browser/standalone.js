@@ -1,5 +1,3 @@
-import assert from "node:assert/strict";
-import { Tab } from "./support/browser.js";
 import { scenariosIn } from "./support/scenario.js";
 
 /** @param {import("./support/workshop.js").Workshop} workshop */
@@ -7,46 +5,45 @@ export function standalone(workshop) {
   const { browser, cluster, tab } = workshop;
   const scenario = scenariosIn(tab);
 
-  scenario("A read-only console shows commands, keeps Secrets masked, and reconnects", async () => {
-    const command = ["console", "--read-only", "--token-file", "token"];
-    const first = await cluster.serve(...command);
-    const token = (await cluster.run("cat", "token")).trim();
-    const guest = await Tab.open(browser, `${first.address.replace("TOKEN", token)}#/raft`);
-    await guest.see(".badge", "Read-only");
-    await guest.see(".notice", "run in other processes");
-    await (await guest.see("button[aria-disabled=true]", "Make leader")).focus();
-    await guest.see(".command-bar", "move-leader");
-    await cluster.shell("kubectl create secret generic kept --from-literal=a=b");
-    await guest.visit("registry", { key: "/registry/secrets/default/kept" });
-    await guest.see(".notice", /masked in read-only mode\.$/);
+  scenario(
+    "A read-only console shows commands, keeps Secrets masked, and reconnects",
+    async (openGuest) => {
+      const command = ["console", "--read-only", "--token-file", "token"];
+      const first = await cluster.serve(...command);
+      const token = (await cluster.run("cat", "token")).trim();
+      const guest = await openGuest(browser, `${first.address.replace("TOKEN", token)}#/raft`);
+      await guest.see(".badge", "Read-only");
+      await guest.see(".notice", "run in other processes");
+      await (await guest.see("button[aria-disabled=true]", "Make leader")).focus();
+      await guest.see(".command-bar", "move-leader");
+      await cluster.shell("kubectl create secret generic kept --from-literal=a=b");
+      await guest.visit("registry", { key: "/registry/secrets/default/kept" });
+      await guest.see(".notice", /masked in read-only mode\.$/);
 
-    await first.stop();
-    await guest.see(".status", "Reconnecting");
-    await guest.see(".code", "kind: Secret");
-    await cluster.put("meanwhile", "1");
-    const second = await cluster.serve(...command, "--port", new URL(first.address).port);
-    await guest.see(".status", "Live");
-    await guest.see(".tree a", "meanwhile");
-    assert.deepEqual(guest.problems, []);
-    await guest.close();
-    await second.stop();
-  });
+      await first.stop();
+      await guest.see(".status", "Reconnecting");
+      await guest.see(".code", "kind: Secret");
+      await cluster.put("meanwhile", "1");
+      const second = await cluster.serve(...command, "--port", new URL(first.address).port);
+      await guest.see(".status", "Live");
+      await guest.see(".tree a", "meanwhile");
+      await second.stop();
+    },
+  );
 
-  scenario("A snapshot has keys and writes, but no members", async () => {
+  scenario("A snapshot has keys and writes, but no members", async (openGuest) => {
     await cluster.put("saved", "for later");
     await cluster.shell(
       "ETCDCTL_ENDPOINTS=${ETCDCTL_ENDPOINTS%%,*} etcdctl snapshot save saved.db",
     );
     const { address, stop } = await cluster.serve("console", "--snapshot", "saved.db");
-    const guest = await Tab.open(browser, `${address}#/registry?key=saved`);
+    const guest = await openGuest(browser, `${address}#/registry?key=saved`);
     await guest.see(".status", "Snapshot");
     await guest.see(".code", "for later");
     await guest.click(".facts a");
     await guest.see(".write", "saved");
     await guest.visit("raft");
     await guest.see(".empty", "A snapshot has no members");
-    assert.deepEqual(guest.problems, []);
-    await guest.close();
     await stop();
   });
 }

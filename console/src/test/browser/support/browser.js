@@ -30,6 +30,9 @@ export class Tab {
    */
   problems = [];
 
+  /** @type {Set<string>} */
+  #failedRequests = new Set();
+
   /**
    * @param {Browser} browser
    * @param {string} address
@@ -52,6 +55,11 @@ export class Tab {
   constructor(page) {
     this.page = page;
     page.on("pageerror", (error) => this.problems.push(error.stack ?? error.message));
+    page.on("requestfailed", (request) =>
+      this.#failedRequests.add(
+        `${new URL(request.url()).pathname} ${request.failure()?.errorText}`,
+      ),
+    );
     page.on("dialog", (dialog) => {
       this.problems.push(dialog.message());
       return dialog.dismiss();
@@ -69,8 +77,12 @@ export class Tab {
     await this.page.evaluate(
       (hash) =>
         new Promise((done) => {
+          const before = location.hash;
+          const draw = () => requestAnimationFrame(done);
           location.hash = hash;
-          requestAnimationFrame(done);
+          // A frame may come before the event, and would still show the previous view.
+          if (location.hash === before) draw();
+          else addEventListener("hashchange", draw, { once: true });
         }),
       `/${view}?${new URLSearchParams(params)}`,
     );
@@ -133,6 +145,17 @@ export class Tab {
    */
   async whoIs(role) {
     return (await this.see(`.member:has(.badge:text-is("${role}")) h2`)).innerText();
+  }
+
+  /** What explains a failure. */
+  async describe() {
+    const screen = await this.page.innerText("body").catch(String);
+    return [
+      `tab: ${this.page.url().replace(/\?token=\w+/, "")}`,
+      `problems: ${this.problems.splice(0)}`,
+      `failed requests: ${[...this.#failedRequests].slice(-3)}`,
+      `screen: ${screen.replace(/\s+/g, " ")}`,
+    ].join("\n");
   }
 
   close() {
