@@ -30,7 +30,8 @@ class UnixSocketClusterTest {
             Eventually.until(
                     "the cluster's version",
                     () -> (a.log() + b.log()).contains("\"cluster-version\":\"3.6\""));
-            assertThat(a.log()).contains("established TCP streaming connection");
+            Eventually.until(
+                    "a stream", () -> a.log().contains("established TCP streaming connection"));
             assertThat(dir.resolve("a")).exists();
         }
     }

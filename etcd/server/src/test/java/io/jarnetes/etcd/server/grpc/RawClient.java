@@ -49,6 +49,10 @@ final class RawClient implements AutoCloseable {
         }
     }
 
+    Socket socket() {
+        return socket;
+    }
+
     static byte[] framed(MessageLite message) {
         byte[] bytes = message.toByteArray();
         return ByteBuffer.allocate(5 + bytes.length)

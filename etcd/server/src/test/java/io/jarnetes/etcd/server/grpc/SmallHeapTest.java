@@ -25,6 +25,7 @@ import io.jarnetes.etcd.server.EtcdMain;
 import io.jarnetes.etcd.server.RunningProgram;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ class SmallHeapTest {
     private static final String ALL = "key: 'k' range_end: 'l'";
     private static final String ALL_JSON = "{\"key\":\"aw==\",\"range_end\":\"bA==\"}";
 
-    private final List<AutoCloseable> clients = new ArrayList<>();
+    private final List<Socket> clients = new ArrayList<>();
     private Process member;
     private Path log;
     private int port;
@@ -91,10 +92,22 @@ class SmallHeapTest {
         assertThat(kv().range(TextFormat.parse("key: 'k0'", RangeRequest.class)).getCount())
                 .isOne();
         assertThat(Files.readString(log)).doesNotContain("OutOf", "failed to handle");
-        for (AutoCloseable client : clients) {
-            client.close();
+        for (Socket client : clients) {
+            leave(client);
         }
         clients.clear();
+    }
+
+    /**
+     * Waits for the member to close its end, or the next test would find the memory still taken.
+     */
+    private static void leave(Socket client) throws IOException {
+        try (client) {
+            client.shutdownOutput();
+            client.getInputStream().transferTo(OutputStream.nullOutputStream());
+        } catch (SocketException _) {
+            // The member has closed it already.
+        }
     }
 
     @AfterAll
@@ -117,7 +130,7 @@ class SmallHeapTest {
 
     private RawClient connect() throws Exception {
         RawClient client = new RawClient(port);
-        clients.add(client);
+        clients.add(client.socket());
         return client;
     }
 
