@@ -14,6 +14,7 @@ RUN mkdir -p /usr/share/man/man1 && apt-get update \
 FROM ${JARNETES_BASE} AS sources
 COPY . /src
 RUN cd /src && grep -rlIZ "$(printf '\r')" . | xargs -0 -r sed -i 's/\r$//' \
+ && find . -type f -exec chmod a-x {} + \
  && chmod -R u=rwX,go=rX . && chmod -R a+x hack compose/image docs/labs/member \
  && mv compose/image /lab && mv docs/labs/member /lab/
 
