@@ -122,6 +122,19 @@ class TestRunTest {
     }
 
     @Test
+    void quietJobsRunOnlyBesideEachOther() {
+        Tools.Result result =
+                runJobs(
+                        """
+                        mkfifo pipe
+                        add_job reader quiet dd if=pipe of=copy
+                        add_job loud '' test -f jobs/writer/status
+                        add_job writer quiet dd if=pom.xml of=pipe
+                        """);
+        assertThat(result.status()).as(result.output()).isZero();
+    }
+
+    @Test
     void aFailedJobFailsTheRunAndTheJobsThatNeedIt() {
         Tools.Result result =
                 runJobs(
