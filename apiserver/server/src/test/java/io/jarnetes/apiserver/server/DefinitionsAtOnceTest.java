@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.schema.GroupVersion;
+import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.server.customresources.CustomResources;
 import io.jarnetes.apiserver.server.storage.FakeEtcdKv;
 import io.jarnetes.apiserver.server.storage.Storage;
@@ -16,6 +17,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -90,19 +92,57 @@ class DefinitionsAtOnceTest {
         }
     }
 
+    private ApiServerComponent parts(FakeEtcdKv etcd) throws Exception {
+        return DaggerApiServerComponent.factory()
+                .create(
+                        ServedApi.config(dir),
+                        (config, loops) -> EtcdConnection.to(etcd),
+                        Clock.systemUTC(),
+                        new Tap(),
+                        new Supervisor(Log.none(), failure -> {}),
+                        Log.none());
+    }
+
+    @Test
+    void aRequestForACustomResourceReadsOnlyItsDefinitionUntilThatChanges() throws Exception {
+        FakeEtcdKv etcd = etcdWithDefinitions();
+        GroupVersion other = new GroupVersion("g19.example.com", "v1");
+        for (boolean deleted : List.of(false, true)) {
+            String group = deleted ? "g0.example.com" : "g1.example.com";
+            GroupVersion own = new GroupVersion(group, "v1");
+            ApiServerComponent parts = parts(etcd);
+            try (Closer closer = parts.closer()) {
+                closer.add(parts.storage(), Storage::close).start();
+                CustomResources customs =
+                        closer.add(parts.customResources(), CustomResources::close);
+                ResourceTable first = customs.including(own, "as");
+                assertThat(first.has(own)).isTrue();
+                assertThat(first.has(other)).isFalse();
+
+                String key = "/registry/apiextensions.k8s.io/customresourcedefinitions/as." + group;
+                if (deleted) {
+                    etcd.delete(key);
+                } else {
+                    etcd.put(key, Objects.requireNonNull(etcd.get(key).kv()).value(), 0);
+                }
+                Storage.Resource store = parts.storage().resources().getLast();
+                assertThat(store.group()).isEqualTo(group);
+                ResourceTable second = customs.including(own, "as");
+                assertThat(second.has(own)).isEqualTo(!deleted);
+                assertThat(second.has(other)).isTrue();
+                if (!deleted) {
+                    // A new store would end the watches that have begun.
+                    assertThat(parts.storage().resources()).contains(store);
+                }
+            }
+        }
+    }
+
     /** The bootstrap would start the reading too, seconds later, so it doesn't run here. */
     @Test
     void aRequestForDefinitionsStartsReadingThem() throws Exception {
         FakeEtcdKv etcd = etcdWithDefinitions();
-        ApiServerComponent parts =
-                DaggerApiServerComponent.factory()
-                        .create(
-                                ServedApi.config(dir),
-                                (config, loops) -> EtcdConnection.to(etcd),
-                                Clock.systemUTC(),
-                                new Tap(),
-                                new Supervisor(Log.none(), failure -> {}),
-                                Log.none());
+        ApiServerComponent parts = parts(etcd);
         GroupVersion extensions = new GroupVersion("apiextensions.k8s.io", "v1");
         GroupVersion custom = new GroupVersion("g0.example.com", "v1");
         try (Closer closer = parts.closer()) {

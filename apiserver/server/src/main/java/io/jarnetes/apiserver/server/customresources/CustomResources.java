@@ -18,13 +18,16 @@ import io.jarnetes.apiserver.server.openapi.OpenApiV3;
 import io.jarnetes.apiserver.server.printers.Tables;
 import io.jarnetes.apiserver.server.registry.Environment;
 import io.jarnetes.apiserver.server.registry.Registry;
+import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.ServedResources;
+import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.registry.conversion.BuiltInConverter;
 import io.jarnetes.apiserver.server.registry.managedfields.BuiltInKinds;
 import io.jarnetes.apiserver.server.registry.managedfields.ManagedKinds;
 import io.jarnetes.apiserver.server.registry.managedfields.SchemaFieldManager;
 import io.jarnetes.apiserver.server.reviews.HookClients;
 import io.jarnetes.apiserver.server.storage.Storage;
+import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
@@ -43,7 +46,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <p>A thousand stored definitions are a hundred megabytes, so the server is ready before it has
  * read them. Requests that depend on them wait, and so no client ever finds a custom resource
- * missing.
+ * missing. A request for one resource depends only on its own definition.
  */
 @Singleton
 public final class CustomResources implements ServedResources, AutoCloseable {
@@ -53,6 +56,7 @@ public final class CustomResources implements ServedResources, AutoCloseable {
 
     private final ResourceTable builtIn;
     private final CustomOpenApi openApi;
+    private final Storage storage;
     private final Registry registry;
     private final Environment environment;
     private final CustomTypes types;
@@ -87,6 +91,7 @@ public final class CustomResources implements ServedResources, AutoCloseable {
             Log log) {
         this.builtIn = builtIn;
         this.openApi = new CustomOpenApi(schema, builtIn);
+        this.storage = storage;
         this.registry = registry;
         this.environment = environment;
         this.supervisor = supervisor;
@@ -129,12 +134,7 @@ public final class CustomResources implements ServedResources, AutoCloseable {
         if (informer != null || synced.isDone()) {
             return;
         }
-        informer =
-                Informer.start(
-                        registry.store(DEFINITIONS.group(), DEFINITIONS.resource()),
-                        controller,
-                        supervisor,
-                        log);
+        informer = Informer.start(definitions(), controller, supervisor, log);
         informer.synced().thenRun(() -> synced.complete(null));
     }
 
@@ -152,7 +152,34 @@ public final class CustomResources implements ServedResources, AutoCloseable {
             // The client may be about to wait for a definition to be established.
             start();
         }
-        return builtIn.find(version, resource).isPresent() ? served.table() : all();
+        if (builtIn.find(version, resource).isPresent()) {
+            return served.table();
+        }
+        boolean found =
+                serveAhead(resource + "." + version.group())
+                        && served.table().find(version, resource).isPresent();
+        return found ? served.table() : all();
+    }
+
+    /**
+     * Reads one definition from etcd, and serves it if it hasn't changed since the start. The
+     * informer can't deliver an older state of such a one. Nothing follows its changes yet, so each
+     * request reads it again.
+     */
+    private boolean serveAhead(String name) {
+        try {
+            StoredObject stored = definitions().get(RequestContext.internal(""), name, "");
+            long start = storage.startRevision(DEFINITIONS.group(), DEFINITIONS.resource());
+            return stored.revision() <= start
+                    && controller.serveAhead(name, DeclaredSchema.read(stored));
+        } catch (RuntimeException e) {
+            log.debug("a request waits for all definitions", "definition", name, "err", e);
+            return false;
+        }
+    }
+
+    private Store definitions() {
+        return registry.store(DEFINITIONS.group(), DEFINITIONS.resource());
     }
 
     /** What is served, once the stored definitions have been read. */

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Follows the CustomResourceDefinitions: accepts their names, has their resources served, writes
  * their status, and removes the instances of one that is deleted. Called only by the informer's
- * thread.
+ * thread, except for {@link #serveAhead}.
  */
 final class DefinitionController implements Informer.Sink {
 
@@ -34,6 +34,9 @@ final class DefinitionController implements Informer.Sink {
 
     /** Definitions whose status {@link #settle} has decided but nobody has written yet, by name. */
     private final Map<String, ObjectNode> decided = new LinkedHashMap<>();
+
+    /** Whether the informer has taken over {@link #installed}; guarded by this. */
+    private boolean following;
 
     DefinitionController(
             InstalledDefinitions installed,
@@ -55,8 +58,29 @@ final class DefinitionController implements Informer.Sink {
         return DeclaredSchema.read(definition);
     }
 
+    /**
+     * Serves one definition before the informer has delivered all of them.
+     *
+     * @return false if that is too late, or if something must be decided about the definition
+     */
+    synchronized boolean serveAhead(String name, ObjectNode definition) {
+        if (following || needsDecision(definition)) {
+            return false;
+        }
+        installed.serveAhead(name, definition);
+        return true;
+    }
+
+    private static boolean needsDecision(ObjectNode definition) {
+        return !DefinitionStatus.settled(definition)
+                || DefinitionStatus.has(definition, "Terminating");
+    }
+
     @Override
     public void replace(Map<String, ObjectNode> objects) {
+        synchronized (this) {
+            following = true;
+        }
         definitions.clear();
         definitions.putAll(objects);
         installed.names().stream()
@@ -66,9 +90,7 @@ final class DefinitionController implements Informer.Sink {
         // Skip definitions that are accepted already: they stay so, and deciding on one
         // compares it with all others, of which there may be a thousand.
         objects.values().stream()
-                .filter(each ->
-                        !DefinitionStatus.settled(each)
-                                || DefinitionStatus.has(each, "Terminating"))
+                .filter(DefinitionController::needsDecision)
                 .toList()
                 .forEach(this::settle);
         caughtUp();

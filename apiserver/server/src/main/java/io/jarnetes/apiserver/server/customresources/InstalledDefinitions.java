@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The definitions that have stores, by name. Used only by the informer's thread. */
+/** The definitions that have stores, by name. Used by one thread at a time. */
 final class InstalledDefinitions {
 
     private final ResourceTable builtIn;
@@ -78,9 +78,19 @@ final class InstalledDefinitions {
             return;
         }
         unpublished = false;
-        List<CustomDefinition> all =
-                installed.values().stream().map(Installed::definition).toList();
-        serve.accept(ServedKinds.of(builtIn, all));
-        services.settle(all.stream().map(CustomDefinition::apiGroup).toList());
+        serve.accept(ServedKinds.of(builtIn, all()));
+        services.settle(all().stream().map(CustomDefinition::apiGroup).toList());
+    }
+
+    /** Serves a definition before the others are known, and so leaves the APIServices alone. */
+    void serveAhead(String name, ObjectNode definition) {
+        if (!installed.containsKey(name)) {
+            prepare(name, definition);
+            serve.accept(ServedKinds.of(builtIn, all()));
+        }
+    }
+
+    private List<CustomDefinition> all() {
+        return installed.values().stream().map(Installed::definition).toList();
     }
 }

@@ -6,7 +6,8 @@
  * and defaulted by the schema of its version before any other code sees it.
  *
  * <p>Threads: one informer follows the definitions and replaces immutable snapshots; requests read
- * whichever snapshot is there.
+ * whichever snapshot is there. Until the informer has all definitions, a request installs the one
+ * that it needs.
  */
 @NullMarked
 package io.jarnetes.apiserver.server.customresources;

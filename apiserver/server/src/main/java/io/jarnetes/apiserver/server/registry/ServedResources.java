@@ -12,7 +12,10 @@ public interface ServedResources {
      */
     ResourceTable all();
 
-    /** A table that has this resource if it is served. It never waits for a built-in one. */
+    /**
+     * A table that has this resource if it is served. It never waits for a built-in one. Just after
+     * the start, it may lack other custom resources.
+     */
     default ResourceTable including(GroupVersion version, String resource) {
         return all();
     }

@@ -44,6 +44,7 @@ public final class Storage implements AutoCloseable {
     private final Map<String, Storage> elsewhere = new HashMap<>();
     private final EventBudget budget = EventBudget.ofHeap();
     private boolean started;
+    private volatile long startRevision;
     private final List<Resource> resources = new CopyOnWriteArrayList<>();
     private final Supervisor supervisor;
     private final Log log;
@@ -136,10 +137,16 @@ public final class Storage implements AutoCloseable {
             return;
         }
         feed.start();
+        startRevision = feed.revision();
         started = true;
         if (compactor != null) {
             compactor.start();
         }
+    }
+
+    /** The revision that a resource's etcd had at {@link #start}; 0 until then. */
+    public long startRevision(String group, String resource) {
+        return elsewhere.getOrDefault(group + "/" + resource, this).startRevision;
     }
 
     /** Loads the caches of all resources in the background, and keeps them loaded from now on. */
