@@ -19,6 +19,7 @@ import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.snap.Snapshotter;
 import io.jarnetes.etcd.storage.wal.Wal;
 import io.jarnetes.etcd.storage.wal.WalSnapshot;
+import io.jarnetes.text.GoStrconv;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,6 +100,7 @@ final class MigrateCommand {
                     ExitException.BAD_ARGS,
                     "wrong target version format, expected \"X.Y\", got \"" + target + "\"");
         }
+        requireNumbers(target);
         Matcher matcher = VERSION.matcher(target);
         if (!matcher.matches()) {
             throw new ExitException(
@@ -112,6 +114,17 @@ final class MigrateCommand {
                     "target version \"3." + minor + "\" not supported. Minimal \"3.5\"");
         }
         return minor;
+    }
+
+    private static void requireNumbers(String target) {
+        try {
+            for (String part : target.split("\\.", -1)) {
+                GoStrconv.parseInt(part, 10);
+            }
+        } catch (NumberFormatException e) {
+            throw new ExitException(
+                    ExitException.BAD_ARGS, "failed to parse target version: " + e.getMessage(), e);
+        }
     }
 
     private void run() {

@@ -61,6 +61,7 @@ class EtcdutlTextsTest {
                 "migrate",
                 "migrate --data-dir nothing --target-version 3",
                 "migrate --data-dir nothing --target-version 3.4",
+                "migrate --data-dir nothing --target-version 3.a",
                 "migrate --data-dir nothing --target-version 3.6",
             })
     void textsAreTheSameAsUpstreams(String words) {
