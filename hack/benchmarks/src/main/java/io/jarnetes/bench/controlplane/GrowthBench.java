@@ -1,6 +1,7 @@
 package io.jarnetes.bench.controlplane;
 
 import io.jarnetes.bench.apiserver.ApiCrowd;
+import io.jarnetes.bench.measure.Progress;
 import io.jarnetes.bench.measure.Run;
 import io.jarnetes.bench.report.Figures;
 import io.jarnetes.bench.report.Section;
@@ -92,6 +93,7 @@ public final class GrowthBench {
                 population.add(0, few);
                 memory(figures, name, cluster, empty, few);
                 for (int first = few; first < many - few; first += few) {
+                    Progress.say(name + ": " + first + " of " + many);
                     population.add(first, few);
                 }
                 figures.add(name + ".cpu", "µs", true, cpuMicros(cluster, population, many - few));

@@ -20,7 +20,7 @@ final class WatcherGrowth {
         this.run = run;
         this.few = few;
         this.many = many;
-        rounds = run.rounds(5, 1);
+        rounds = run.rounds(5, 3);
     }
 
     String method() {
