@@ -43,7 +43,8 @@ public final class DefinitionsBench {
         String method =
                 """
                 A restart of three members with %,d definitions, each with a schema of %d kB: until
-                ready, until kubectl has listed a custom resource (`served`), and the memory by then.
+                ready, until kubectl has listed a custom resource (`served`), until a second call has
+                read `/apis`, which needs all definitions (`discovered`), and the memory by then.
                 Without definitions, kubectl lists the nodes. Rounds: %d of ours, then %d of upstream.
                 """
                         .formatted(count, SCHEMA.length() / 1000, rounds, peerRounds);
@@ -72,7 +73,8 @@ public final class DefinitionsBench {
                 });
     }
 
-    private record Restart(double readyMillis, double servedMillis, double rssMib) {
+    private record Restart(
+            double readyMillis, double servedMillis, double discoveredMillis, double rssMib) {
         void add(Figures figures, boolean our) {
             figures.add("definitions.restart.ready", "ms", our, readyMillis);
             figures.add("definitions.restart.served", "ms", our, servedMillis);
@@ -82,6 +84,7 @@ public final class DefinitionsBench {
         void addOwn(Figures figures, boolean with) {
             figures.add("definitions.start", "ms", with, readyMillis);
             figures.add("definitions.served", "ms", with, servedMillis);
+            figures.add("definitions.discovered", "ms", with, discoveredMillis);
         }
     }
 
@@ -90,8 +93,10 @@ public final class DefinitionsBench {
         double ready = cluster.start();
         long began = System.nanoTime();
         cluster.awaitKubectl("get", "--raw", path);
+        double served = ready + Processes.millisSince(began);
+        cluster.awaitKubectl("get", "--raw", "/apis");
         Restart restart =
-                new Restart(ready, ready + Processes.millisSince(began), cluster.rssMib());
+                new Restart(ready, served, ready + Processes.millisSince(began), cluster.rssMib());
         cluster.stop();
         return restart;
     }
