@@ -302,6 +302,11 @@ public final class RawNode {
         return raft.log.applied();
     }
 
+    /** See {@link Config#maxSizePerMsgBytes}. */
+    public long maxSizePerMsgBytes() {
+        return raft.config.maxSizePerMsgBytes();
+    }
+
     /** The log, for the checks of the tests. */
     RaftLog log() {
         return raft.log;

@@ -20,7 +20,7 @@ public final class Entries {
     }
 
     /** Size in bytes as protobuf messages. */
-    static long sizeBytes(List<Entry> entries) {
+    public static long sizeBytes(List<Entry> entries) {
         long size = 0;
         for (Entry e : entries) {
             size += e.sizeBytes();

@@ -203,7 +203,7 @@ public final class RaftDriver {
                 }
             }
         }
-        peers.send(plain);
+        peers.send(MessageMerger.merge(plain, node.maxSizePerMsgBytes()));
     }
 
     private static boolean hasSnapshot(List<Message> messages) {

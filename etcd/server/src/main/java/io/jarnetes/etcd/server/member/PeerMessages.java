@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.member;
 
+import io.jarnetes.etcd.raft.log.Entries;
 import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.raft.message.Message;
 import io.jarnetes.etcd.raft.message.MessageType;
@@ -38,8 +39,7 @@ public final class PeerMessages implements PeerRaft {
                             + Ids.hex(member.memberId()));
         }
         if (message.type() == MessageType.MSG_APP) {
-            long bytes = message.entries().stream().mapToLong(e -> e.data().length).sum();
-            statistics.appendReceived(bytes);
+            statistics.appendReceived(Entries.payloadBytes(message.entries()));
         }
         member.core().raft().step(message);
     }

@@ -2,8 +2,11 @@ package io.jarnetes.etcd.server.member;
 
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.etcd.server.driver.RaftRounds;
+import io.netty.util.internal.ThreadExecutorMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
@@ -59,8 +62,25 @@ final class RaftLoop {
         if (!woken) {
             woken = true;
             if (sleeping) {
-                LockSupport.unpark(thread);
+                unparkSoon();
             }
+        }
+    }
+
+    /**
+     * An event loop first reads everything else that has arrived. Otherwise the round would begin
+     * with one request, and the others would need another sync or another ReadIndex.
+     */
+    private void unparkSoon() {
+        Executor eventLoop = ThreadExecutorMap.currentExecutor();
+        if (eventLoop == null) {
+            LockSupport.unpark(thread);
+            return;
+        }
+        try {
+            eventLoop.execute(() -> LockSupport.unpark(thread));
+        } catch (RejectedExecutionException e) {
+            LockSupport.unpark(thread);
         }
     }
 

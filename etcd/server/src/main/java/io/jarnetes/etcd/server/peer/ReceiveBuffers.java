@@ -17,11 +17,10 @@ public final class ReceiveBuffers {
 
     private static final int MAX_BUFFERS = 256;
 
-    private final Map<Buffer, Integer> waiting = new HashMap<>();
+    private final Map<Long, Integer> proposals = new HashMap<>();
+    private final Map<Long, Integer> others = new HashMap<>();
     private final long maxBytes;
     private long bytes;
-
-    private record Buffer(long peer, boolean proposals) {}
 
     public ReceiveBuffers() {
         this(Runtime.getRuntime().maxMemory() / 4);
@@ -31,8 +30,9 @@ public final class ReceiveBuffers {
         this.maxBytes = maxBytes;
     }
 
-    private static Buffer of(Message message) {
-        return new Buffer(message.from(), message.type() == MessageType.MSG_PROP);
+    /** How many messages of this kind wait, by sender. */
+    private Map<Long, Integer> waitingLike(Message message) {
+        return message.type() == MessageType.MSG_PROP ? proposals : others;
     }
 
     private static long size(Message message) {
@@ -49,21 +49,22 @@ public final class ReceiveBuffers {
      * @throws ReceiveBufferFullException if there is none
      */
     public synchronized void enter(Message message) {
-        Buffer buffer = of(message);
-        int count = waiting.getOrDefault(buffer, 0);
+        Map<Long, Integer> waiting = waitingLike(message);
+        int count = waiting.getOrDefault(message.from(), 0);
         long size = size(message);
         if (count >= SIZE
                 || bytes + size > maxBytes
-                || (count == 0 && waiting.size() >= MAX_BUFFERS)) {
+                || (count == 0 && proposals.size() + others.size() >= MAX_BUFFERS)) {
             throw new ReceiveBufferFullException(message.from());
         }
-        waiting.put(buffer, count + 1);
+        waiting.put(message.from(), count + 1);
         bytes += size;
     }
 
     /** Releases a message's place when the raft thread takes it. */
     public synchronized void leave(Message message) {
-        waiting.computeIfPresent(of(message), (buffer, count) -> count == 1 ? null : count - 1);
+        waitingLike(message)
+                .computeIfPresent(message.from(), (peer, count) -> count == 1 ? null : count - 1);
         bytes -= size(message);
     }
 }

@@ -1,6 +1,7 @@
 package io.jarnetes.etcd.server.peer;
 
 import io.jarnetes.base.Rhythm;
+import io.jarnetes.etcd.raft.log.Entries;
 import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.raft.message.Message;
 import io.jarnetes.etcd.raft.message.MessageType;
@@ -10,7 +11,6 @@ import io.jarnetes.etcd.server.peer.protocol.StreamType;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.handler.codec.http.DefaultHttpContent;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
@@ -30,7 +30,6 @@ final class StreamWriter {
 
     private static final long MAX_QUEUED_BYTES = 64L * 1024 * 1024;
     private static final int HEARTBEAT_MILLIS = PeerDialer.READ_TIMEOUT_MILLIS / 3;
-    private static final int BUFFER_BYTES = 8 * 1024;
 
     private final PeerContext context;
     private final long peer;
@@ -113,6 +112,7 @@ final class StreamWriter {
 
     private final class Connection {
         private final Channel channel;
+        private final Chunks chunks;
         private final StreamEncoder encoder = type.encoder();
         private final AtomicInteger queued = new AtomicInteger();
         private final AtomicLong queuedBytes = new AtomicLong();
@@ -120,6 +120,7 @@ final class StreamWriter {
 
         Connection(Channel channel) {
             this.channel = channel;
+            this.chunks = new Chunks(channel);
         }
 
         void begin() {
@@ -137,7 +138,7 @@ final class StreamWriter {
             }
             long bytes = 0;
             for (Message m : messages) {
-                bytes += m.entries().stream().mapToLong(e -> e.data().length).sum();
+                bytes += Entries.payloadBytes(m.entries());
             }
             long size = bytes;
             queued.addAndGet(messages.size());
@@ -165,7 +166,7 @@ final class StreamWriter {
         }
 
         private void write(List<Message> messages, long size) {
-            ByteBuf buffer = channel.alloc().buffer(BUFFER_BYTES);
+            ByteBuf buffer = chunks.begin();
             for (Message m : messages) {
                 long start = System.nanoTime();
                 int before = buffer.readableBytes();
@@ -176,7 +177,7 @@ final class StreamWriter {
                 }
             }
             context.metrics().sentBytes(peer, buffer.readableBytes());
-            channel.writeAndFlush(new DefaultHttpContent(buffer))
+            chunks.send(buffer)
                     .addListener((ChannelFuture done) -> {
                         queued.addAndGet(-messages.size());
                         queuedBytes.addAndGet(-size);
@@ -189,10 +190,10 @@ final class StreamWriter {
         }
 
         private void heartbeat() {
-            ByteBuf buffer = channel.alloc().buffer(BUFFER_BYTES);
+            ByteBuf buffer = chunks.begin();
             encoder.encodeHeartbeat(buffer);
             context.metrics().sentBytes(peer, buffer.readableBytes());
-            channel.writeAndFlush(new DefaultHttpContent(buffer));
+            chunks.send(buffer);
         }
 
         void closeAfterQueued() {

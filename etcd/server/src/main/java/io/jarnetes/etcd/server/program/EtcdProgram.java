@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * configuration or a failed start, 2 for an unknown flag.
  */
 public final class EtcdProgram implements Program {
-    private static final int LOOP_THREADS = 2;
+    /** With two processors, a second event loop only adds wake-ups and halves the batches. */
+    private static final int LOOP_THREADS = Runtime.getRuntime().availableProcessors() > 2 ? 2 : 1;
 
     private final @Nullable EtcdRuntime shared;
     private final Extras extras;

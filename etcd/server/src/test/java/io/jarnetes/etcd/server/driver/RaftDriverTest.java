@@ -173,6 +173,10 @@ final class RaftDriverTest {
         leader.process();
         List<String> lines = recorder.take();
         assertThat(lines.stream().filter(line -> line.startsWith("save"))).hasSize(1);
+        assertThat(lines.stream().filter(line -> line.startsWith("send")))
+                .containsExactly(
+                        "send MsgApp to 2 " + indexes(12, 111),
+                        "send MsgApp to 3 " + indexes(12, 111));
         assertThat(leader.syncedIndex()).isEqualTo(111);
     }
 

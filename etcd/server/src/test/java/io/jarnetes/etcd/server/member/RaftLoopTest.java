@@ -23,6 +23,7 @@ import io.jarnetes.etcd.server.driver.DurableLog;
 import io.jarnetes.etcd.server.driver.RaftDriver;
 import io.jarnetes.etcd.server.driver.RaftRounds;
 import io.jarnetes.etcd.server.driver.ReadIndexer;
+import io.netty.channel.DefaultEventLoop;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -116,6 +117,24 @@ final class RaftLoopTest {
         CompletableFuture<Void> read = reads.await();
         disk.open.countDown();
         assertThat(read.get(WAIT_SECONDS, TimeUnit.SECONDS)).isNull();
+    }
+
+    /**
+     * An event loop puts the wake-up off. If it got lost, an hour would pass until the next tick.
+     */
+    @Test
+    void proposalsFromAnEventLoopWakeTheThread() {
+        loop = loop(TimeUnit.HOURS.toNanos(1));
+        lead();
+        var eventLoop = new DefaultEventLoop();
+        try {
+            for (int entries = 2; entries < 20; entries++) {
+                eventLoop.execute(() -> loop.execute(() -> driver.propose(data("p"))));
+                applier.await(entries);
+            }
+        } finally {
+            eventLoop.shutdownGracefully(0, WAIT_SECONDS, TimeUnit.SECONDS);
+        }
     }
 
     /** The loop ends and reports the reason, and no entry that couldn't be written is applied. */
