@@ -1,43 +1,87 @@
 package io.jarnetes.bench;
 
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.stub.MetadataUtils;
+import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
+import io.jarnetes.etcd.rpc.MetadataKeys;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * The training run for etcd's start-up cache: it makes each kind of request that clients send to a
- * member, often enough for the cache to get their profiles. {@code hack/lib/train} calls it with a
- * client port.
+ * member, often enough for the cache to get their profiles. {@code hack/lib/train} calls it with
+ * the client ports of the members.
  */
 final class Rehearsal {
-    private static final int CONNECTIONS = 10;
-    private static final int CLIENTS = 50;
+    private static final int CONNECTIONS = 12;
+    private static final int CLIENTS = 48;
     private static final int ROUNDS = 4;
-    private static final int OPERATIONS = 1_500;
+    private static final int OPERATIONS = 800;
+
+    /** With few clients nothing is batched, so the code that runs once for a batch gets hot. */
+    private static final int FEW_CLIENTS = 4;
 
     private Rehearsal() {}
 
     public static void main(String[] args) throws Exception {
         var loops = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
+        List<Integer> ports = Stream.of(args).map(Integer::valueOf).toList();
         List<Workload> all =
                 List.of(
                         Workload.put(),
-                        Workload.put(),
+                        withHeaders(Workload.put()),
+                        withHeaders(Workload.get(false)),
                         Workload.get(false),
                         Workload.get(true),
                         Workload.range(10),
                         Workload.txn(),
                         Workload.lease());
-        try (Connections connections =
-                new Connections(loops, List.of(Integer.valueOf(args[0])), CONNECTIONS)) {
+        Workload mixed =
+                (channel, random, done) ->
+                        all.get(random.nextInt(all.size())).start(channel, random, done);
+        try (Connections connections = new Connections(loops, ports, CONNECTIONS)) {
+            // Only one member is known to be ready. The script ends a wait that leads nowhere.
+            for (int i = 0; i < CONNECTIONS; i++) {
+                KVGrpc.newBlockingStub(connections.get(i))
+                        .withWaitForReady()
+                        .put(Workload.put(Workload.key(i), Workload.key(i)));
+            }
             // A profile ends when its method is compiled, so the kinds of requests take turns.
             for (int round = 0; round < ROUNDS; round++) {
+                Load.run(mixed, connections, FEW_CLIENTS, OPERATIONS);
                 for (Workload workload : all) {
                     Load.run(workload, connections, CLIENTS, OPERATIONS);
                 }
                 WatchLoad.start(connections, CONNECTIONS).close();
             }
         }
-        loops.shutdownGracefully().sync();
+        loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
+    }
+
+    /** Adds what etcd's Go library sends: its version, and usually a deadline. */
+    private static Workload withHeaders(Workload workload) {
+        Metadata version = new Metadata();
+        version.put(MetadataKeys.CLIENT_API_VERSION, "3.5");
+        List<ClientInterceptor> headers =
+                List.of(MetadataUtils.newAttachHeadersInterceptor(version), new WithDeadline());
+        return (channel, random, done) ->
+                workload.start(ClientInterceptors.intercept(channel, headers), random, done);
+    }
+
+    private static final class WithDeadline implements ClientInterceptor {
+        @Override
+        public <Q, R> ClientCall<Q, R> interceptCall(
+                MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+            return next.newCall(method, options.withDeadlineAfter(10, TimeUnit.MINUTES));
+        }
     }
 }
