@@ -9,6 +9,9 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.MetadataUtils;
 import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
+import io.jarnetes.etcd.proto.etcdserverpb.LeaseGrantRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.LeaseGrpc;
+import io.jarnetes.etcd.proto.etcdserverpb.LeaseKeepAliveRequest;
 import io.jarnetes.etcd.rpc.MetadataKeys;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
@@ -19,13 +22,14 @@ import java.util.stream.Stream;
 /**
  * The training run for etcd's start-up cache: it makes each kind of request that clients send to a
  * member, often enough for the cache to get their profiles. {@code hack/lib/train} calls it with
- * the client ports of the members.
+ * the client port of a lone member, and then those of a cluster.
  */
 final class Rehearsal {
     private static final int CONNECTIONS = 12;
     private static final int CLIENTS = 48;
     private static final int ROUNDS = 4;
-    private static final int OPERATIONS = 800;
+    private static final int OPERATIONS = 700;
+    private static final long LEASE = 1;
 
     /** With few clients nothing is batched, so the code that runs once for a batch gets hot. */
     private static final int FEW_CLIENTS = 4;
@@ -44,7 +48,8 @@ final class Rehearsal {
                         Workload.get(true),
                         Workload.range(10),
                         Workload.txn(),
-                        Workload.lease());
+                        Workload.lease(),
+                        renewal());
         Workload mixed =
                 (channel, random, done) ->
                         all.get(random.nextInt(all.size())).start(channel, random, done);
@@ -54,6 +59,12 @@ final class Rehearsal {
                 KVGrpc.newBlockingStub(connections.get(i))
                         .withWaitForReady()
                         .put(Workload.put(Workload.key(i), Workload.key(i)));
+            }
+            // The lone member and the cluster each need the lease.
+            for (int i = 0; i < 2; i++) {
+                LeaseGrpc.newBlockingStub(connections.get(i))
+                        .leaseGrant(
+                                LeaseGrantRequest.newBuilder().setID(LEASE).setTTL(3600).build());
             }
             // A profile ends when its method is compiled, so the kinds of requests take turns.
             for (int round = 0; round < ROUNDS; round++) {
@@ -65,6 +76,14 @@ final class Rehearsal {
             }
         }
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
+    }
+
+    /** A stream with one renewal, which a follower passes on to its leader. */
+    private static Workload renewal() {
+        String name = LeaseGrpc.getLeaseKeepAliveMethod().getFullMethodName();
+        var method = Rpcs.GRANT.toBuilder().setFullMethodName(name).build();
+        byte[] request = LeaseKeepAliveRequest.newBuilder().setID(LEASE).build().toByteArray();
+        return (channel, random, done) -> Rpcs.call(channel, method, request, done);
     }
 
     /** Adds what etcd's Go library sends: its version, and usually a deadline. */
