@@ -38,6 +38,9 @@ class PackageTest {
         assertThat(tools.ok(bare + "./jarnetes version 2>&1"))
                 .startsWith("jarnetes ")
                 .hasLineCount(1);
+        // SRV and PTR look-ups load this module by name, and no start of `up` needs it.
+        assertThat(tools.ok("'" + folder + "/java/bin/java' --list-modules"))
+                .contains("jdk.naming.dns@");
         String up = "timeout 300 ./jarnetes up --ephemeral-ports --members=1 --nodes=1";
         tools.ok(bare + up + " > up.log 2>&1 & cd " + dir + " && ./jarnetes env --wait 200");
         assertThat(tools.ok(bare + "./jarnetes status")).contains("1 of 1 ready");
