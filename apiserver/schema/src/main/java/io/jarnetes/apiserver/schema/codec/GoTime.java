@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.schema.codec;
 import io.jarnetes.text.GoTimestamp;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
@@ -58,12 +59,12 @@ public final class GoTime {
         int hour = digits(text, 11, 13);
         int minute = digits(text, 14, 16);
         int second = digits(text, 17, 19);
-        // The last days of months are left to the parser, which knows how many there are.
-        boolean usual = month >= 1 && month <= 12 && day >= 1 && day <= 28;
-        if (!usual || hour > 23 || minute > 59 || second > 59) {
+        int year = digits(text, 0, 4);
+        boolean exists = month >= 1 && month <= 12 && YearMonth.of(year, month).isValidDay(day);
+        if (!exists || hour > 23 || minute > 59 || second > 59) {
             return Long.MIN_VALUE;
         }
-        long days = LocalDate.of(digits(text, 0, 4), month, day).toEpochDay();
+        long days = LocalDate.of(year, month, day).toEpochDay();
         return ((days * 24 + hour) * 60 + minute) * 60 + second;
     }
 
