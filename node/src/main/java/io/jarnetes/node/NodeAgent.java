@@ -228,10 +228,10 @@ final class NodeAgent implements AutoCloseable {
                                 refusal),
                         now);
         try {
-            String version = pod.resourceVersion();
+
             ObjectNode status = step.status();
             if (status != null) {
-                version = write(pod, status).resourceVersion();
+                write(pod, status);
             }
             if (step.started()) {
                 starts.put(pod.uid(), tick);
@@ -251,7 +251,7 @@ final class NodeAgent implements AutoCloseable {
             if (step.remove()) {
                 remove(pod);
             }
-            log.debug("Pod", "pod", key, "version", version, "phase", pod.phase());
+            log.debug("Pod", "pod", key, "version", pod.resourceVersion(), "phase", pod.phase());
         } catch (ApiException e) {
             if (e.notFound()) {
                 return;
@@ -292,8 +292,8 @@ final class NodeAgent implements AutoCloseable {
         }
     }
 
-    private KubeObject write(KubeObject pod, ObjectNode status) {
-        return client.patch(
+    private void write(KubeObject pod, ObjectNode status) {
+        client.submit(
                 Resource.PODS.path(pod, "status"),
                 ApiClient.Patch.MERGE,
                 Json.of(

@@ -153,8 +153,21 @@ public final class ApiClient implements AutoCloseable {
     }
 
     public KubeObject create(Resource resource, String namespace, ObjectNode object) {
-        object.put("apiVersion", resource.apiVersion()).put("kind", resource.kind());
-        return create(resource.path(namespace), object);
+        return create(resource.path(namespace), typed(resource, object));
+    }
+
+    /** Creates an object without parsing the answer. */
+    void submit(Resource resource, String namespace, ObjectNode object) {
+        exchange(
+                "POST",
+                resource.path(namespace),
+                JSON_TYPE,
+                JSON_TYPE,
+                Json.bytes(typed(resource, object)));
+    }
+
+    private static ObjectNode typed(Resource resource, ObjectNode object) {
+        return object.put("apiVersion", resource.apiVersion()).put("kind", resource.kind());
     }
 
     /** Replaces an object; the tree's resourceVersion must be the current one. */
@@ -188,9 +201,9 @@ public final class ApiClient implements AutoCloseable {
 
     /** Replaces the part of an object that a subresource such as {@code status} covers. */
     public KubeObject update(Resource resource, ObjectNode object, String subresource) {
-        object.put("apiVersion", resource.apiVersion()).put("kind", resource.kind());
         String path = resource.path(Trees.namespace(object), Trees.name(object));
-        return update(subresource.isEmpty() ? path : path + "/" + subresource, object);
+        return update(
+                subresource.isEmpty() ? path : path + "/" + subresource, typed(resource, object));
     }
 
     /** Replaces the status of an object that was read, unless it has this status already. */
@@ -205,6 +218,11 @@ public final class ApiClient implements AutoCloseable {
 
     public KubeObject patch(String path, Patch type, JsonNode patch) {
         return KubeObject.of(send("PATCH", path, JSON_TYPE, type.mediaType, Json.bytes(patch)));
+    }
+
+    /** Patches an object without parsing the answer. */
+    public void submit(String path, Patch type, JsonNode patch) {
+        exchange("PATCH", path, JSON_TYPE, type.mediaType, Json.bytes(patch));
     }
 
     /**

@@ -15,7 +15,6 @@ import tools.jackson.databind.node.ObjectNode;
  * Decides which occurrences become new Events, as client-go's correlator does: equal ones increase
  * the count of an existing event; more than ten different messages of one reason within ten minutes
  * become one combined event; an object may have a burst of 25 events, then one every five minutes.
- * Not thread-safe.
  */
 final class EventCorrelator {
 
@@ -65,7 +64,7 @@ final class EventCorrelator {
         };
     }
 
-    Decision observe(
+    synchronized Decision observe(
             String source, ObjectNode regarding, String type, String reason, String message) {
         String object = source + '\0' + identity(regarding);
         if (!token(object)) {
@@ -85,7 +84,7 @@ final class EventCorrelator {
     }
 
     /** Remembers the name under which an event was written. */
-    void written(Decision decision, String name) {
+    synchronized void written(Decision decision, String name) {
         written.put(decision.key(), new Written(1, name));
     }
 

@@ -8,12 +8,14 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.parts.ObjectReference;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes Events about objects in the background, without a guarantee: when the queue of {@value
+ * Writes Events about objects in the background, without a guarantee: when a queue of {@value
  * #QUEUE_LENGTH} is full, or the server refuses, an event is lost. For an event that occurs again,
  * only the count of the existing one increases ({@link EventCorrelator}).
  */
@@ -32,6 +34,9 @@ public final class EventRecorder implements AutoCloseable {
     private record Occurrence(
             ObjectNode regarding, String type, String reason, String action, String message) {}
 
+    /** All events about one object go to the same writer, which keeps them in order. */
+    private record Writer(BlockingQueue<Occurrence> queue, Thread thread) {}
+
     private final ApiClient client;
     private final Style style;
     private final String component;
@@ -39,8 +44,7 @@ public final class EventRecorder implements AutoCloseable {
     private final Clock clock;
     private final Log log;
     private final EventCorrelator correlator;
-    private final BlockingQueue<Occurrence> queue = new ArrayBlockingQueue<>(QUEUE_LENGTH);
-    private final Thread thread;
+    private final List<Writer> writers = new ArrayList<>();
 
     /**
      * @param component who reports, such as {@code deployment-controller}
@@ -62,8 +66,15 @@ public final class EventRecorder implements AutoCloseable {
         this.clock = clock;
         this.log = log;
         this.correlator = new EventCorrelator(new MonotonicClock());
-        this.thread =
-                Thread.ofVirtual().name("events-" + component).start(supervisor.vital(this::write));
+        // As in client-go, only the newer API is written concurrently. A single writer would fall
+        // behind
+        // the scheduler's bindings, and lose most events of a large workload.
+        int count = style == Style.CORE ? 1 : ApiClient.MAX_IN_FLIGHT;
+        Thread.Builder threads = Thread.ofVirtual().name("events-" + component);
+        for (int i = 0; i < count; i++) {
+            BlockingQueue<Occurrence> queue = new ArrayBlockingQueue<>(QUEUE_LENGTH);
+            writers.add(new Writer(queue, threads.start(supervisor.vital(() -> write(queue)))));
+        }
     }
 
     public void normal(KubeObject about, String reason, String message) {
@@ -80,7 +91,9 @@ public final class EventRecorder implements AutoCloseable {
      */
     public void record(
             ObjectNode regarding, String type, String reason, String action, String message) {
-        if (!queue.offer(new Occurrence(regarding, type, reason, action, message))) {
+        int hash = Trees.text(regarding, "name").hashCode();
+        Writer writer = writers.get(Math.floorMod(hash, writers.size()));
+        if (!writer.queue.offer(new Occurrence(regarding, type, reason, action, message))) {
             log.debug(
                     "Event dropped, because the queue is full",
                     "reason",
@@ -105,7 +118,7 @@ public final class EventRecorder implements AutoCloseable {
         return reference;
     }
 
-    private void write() {
+    private void write(BlockingQueue<Occurrence> queue) {
         try {
             while (true) {
                 one(queue.take());
@@ -182,7 +195,7 @@ public final class EventRecorder implements AutoCloseable {
                         : v1(occurrence, decision.message());
         event.set("metadata", Json.of("name", name, "namespace", namespace));
         Resource resource = style == Style.CORE ? Resource.EVENTS : Resource.EVENTS_V1;
-        client.create(resource, namespace, event);
+        client.submit(resource, namespace, event);
         correlator.written(decision, name);
     }
 
@@ -230,6 +243,6 @@ public final class EventRecorder implements AutoCloseable {
     /** Closes the recorder; events that aren't written yet are lost. */
     @Override
     public void close() {
-        thread.interrupt();
+        writers.forEach(writer -> writer.thread.interrupt());
     }
 }
