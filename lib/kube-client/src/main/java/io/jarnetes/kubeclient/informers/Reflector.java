@@ -72,6 +72,7 @@ final class Reflector implements Runnable, AutoCloseable {
     private final Content content;
     private final Log log;
     private final Sink sink;
+    private final SharedParts parts = new SharedParts();
     private volatile boolean closed;
     private boolean listed;
     private volatile @Nullable InputStream stream;
@@ -186,6 +187,7 @@ final class Reflector implements Runnable, AutoCloseable {
         if (content == Content.METADATA || !object.has("kind")) {
             object.put("apiVersion", resource.apiVersion()).put("kind", resource.kind());
         }
+        parts.share(object);
         return KubeObject.of(object);
     }
 

@@ -1,6 +1,7 @@
 package io.jarnetes.kubeclient.informers;
 
 import io.jarnetes.kubemodel.Json;
+import io.jarnetes.kubemodel.JsonCut;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +16,10 @@ final class WatchLines implements AutoCloseable {
 
     /** Far more than the largest object that etcd takes, with every byte escaped. */
     static final int MAX_LINE_BYTES = 32 << 20;
+
+    /** Informers don't keep these. */
+    private static final JsonCut MANAGED_FIELDS =
+            new JsonCut("object", "metadata", "managedFields");
 
     private final InputStream in;
     private final Consumer<String> onUnreadable;
@@ -69,7 +74,7 @@ final class WatchLines implements AutoCloseable {
             return null;
         }
         try {
-            return Json.parse(line.toByteArray());
+            return Json.parse(MANAGED_FIELDS.apply(line.toByteArray()));
         } catch (IllegalArgumentException e) {
             // The parser's message may quote a part of a Secret.
             onUnreadable.accept("it is not a JSON object, or is nested too deeply");
