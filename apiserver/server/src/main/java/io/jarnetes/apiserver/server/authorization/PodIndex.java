@@ -50,7 +50,9 @@ public final class PodIndex implements Informer.Sink {
     /** An unbound pod gives no node any rights, so only its metadata is read. */
     @Override
     public ObjectNode read(StoredObject pod) {
-        return pod.mayHave("nodeName") ? pod.tree() : Json.of("metadata", pod.metadata());
+        return pod.mayHave("nodeName")
+                ? pod.treeWithoutManagedFields()
+                : Json.of("metadata", pod.metadata());
     }
 
     @Override

@@ -317,16 +317,13 @@ public final class ResourceStorage {
 
     /**
      * Whether a write can be skipped because it changes nothing. A value that has to be encrypted
-     * again is always written.
+     * again is always written. For a cached object, true is only a reason to ask etcd.
      */
     private boolean unchanged(String key, Current current, byte[] plain) {
         byte[] stored = current.stored();
         if (stored == null) {
             StoredObject object = current.object();
-            byte[] json = codec.decodeToJson(plain);
-            return object != null
-                    && Arrays.equals(
-                            StoredJson.withRevision(json, object.revision()), object.json());
+            return object != null && object.mayBeFrom(plain);
         }
         Transformer.Plain before = transformer.fromStorage(stored, key);
         return !before.stale() && Arrays.equals(before.bytes(), plain);
@@ -357,7 +354,7 @@ public final class ResourceStorage {
         }
         try {
             byte[] json = codec.decodeToJson(plain);
-            return new StoredObject(key, revision, StoredJson.withRevision(json, revision));
+            return new StoredObject(key, revision, StoredJson.withRevision(json, revision), plain);
         } catch (RuntimeException e) {
             // People can write anything into etcd, so any part of the decoder may fail.
             throw corrupt("unable to decode key", key, e);

@@ -1,6 +1,8 @@
 package io.jarnetes.apiserver.server.storage;
 
+import io.jarnetes.apiserver.server.storage.codec.RecentValues;
 import io.jarnetes.base.yaml.Nesting;
+import io.jarnetes.kubemodel.JsonCut;
 import io.jarnetes.kubemodel.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -22,9 +24,12 @@ public final class StoredObject {
                     .enable(DeserializationFeature.USE_LONG_FOR_INTS)
                     .build();
 
+    private static final JsonCut MANAGED_FIELDS = new JsonCut("metadata", "managedFields");
+
     private final String key;
     private final long revision;
     private final byte[] json;
+    private final long fingerprint;
     private volatile @Nullable Map<String, String> labels;
     private volatile @Nullable Map<String, String> fields;
     private volatile @Nullable Form forms;
@@ -35,9 +40,22 @@ public final class StoredObject {
      * @param json compact JSON; not copied, never changed
      */
     public StoredObject(String key, long revision, byte[] json) {
+        this(key, revision, json, new byte[0]);
+    }
+
+    /**
+     * @param value the decrypted value in etcd from which the JSON was made
+     */
+    StoredObject(String key, long revision, byte[] json, byte[] value) {
+        this.fingerprint = RecentValues.fingerprint(value);
         this.key = key;
         this.revision = revision;
         this.json = json;
+    }
+
+    /** False if the object was certainly read from another value than this one. */
+    boolean mayBeFrom(byte[] value) {
+        return RecentValues.fingerprint(value) == fingerprint;
     }
 
     public String key() {
@@ -65,6 +83,13 @@ public final class StoredObject {
      */
     public ObjectNode tree(String field) {
         return (ObjectNode) JsonText.read(json, field);
+    }
+
+    /**
+     * A cheaper {@link #tree()} for those who don't read managedFields, which may be null in it.
+     */
+    public ObjectNode treeWithoutManagedFields() {
+        return (ObjectNode) MAPPER.readTree(MANAGED_FIELDS.apply(json));
     }
 
     /** {@code metadata} alone, as a new tree, which the caller may change. */
@@ -103,7 +128,7 @@ public final class StoredObject {
     public Map<String, String> fields(Function<ObjectNode, Map<String, String>> extract) {
         Map<String, String> known = fields;
         if (known == null) {
-            known = extract.apply(tree());
+            known = Map.copyOf(extract.apply(treeWithoutManagedFields()));
             fields = known;
         }
         return known;

@@ -43,6 +43,7 @@ public final class StorageCodec {
     private final VersionConverter converter;
     private final MediaType mediaType;
     private final byte[] hubHead;
+    private final RecentValues recent = new RecentValues();
 
     /** Whether the kind is built in; custom resources have no protobuf form. */
     private final boolean builtIn;
@@ -103,7 +104,7 @@ public final class StorageCodec {
         }
         ObjectNode written = same ? copy : converter.toStored(copy, stored);
         byte[] bytes = codec.encode(written, mediaType);
-        return mediaType == MediaType.JSON ? withNewline(bytes) : bytes;
+        return mediaType == MediaType.JSON ? recent.add(withNewline(bytes)) : bytes;
     }
 
     /** Changes a custom resource as encoding and decoding it would. */
@@ -127,7 +128,9 @@ public final class StorageCodec {
         if (isProtobuf(value)) {
             return decodeProtobuf(value);
         }
-        if (!defaulted && startsWith(value, hubHead) && isOneLineOfJson(value)) {
+        if (!defaulted
+                && startsWith(value, hubHead)
+                && (recent.contains(value) || isOneLineOfJson(value))) {
             return withoutNewline(value);
         }
         try {
