@@ -4,6 +4,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Makes trees of JSON text and of Java's values, and text of trees. */
 public final class Json {
@@ -52,6 +53,9 @@ public final class Json {
 
     /** The tree of a value: maps, collections, strings, numbers, booleans and trees. */
     public static JsonNode tree(Object value) {
+        if (value instanceof String text) {
+            return StringNode.valueOf(text);
+        }
         return value instanceof JsonNode node ? node : MAPPER.valueToTree(value);
     }
 

@@ -1,6 +1,8 @@
 package io.jarnetes.kubemodel;
 
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +16,9 @@ import tools.jackson.databind.node.ObjectNode;
  * #copy} gives one to edit.
  */
 public class KubeObject {
+
+    private static final DateTimeFormatter MICROS =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
 
     private final ObjectNode tree;
     private final String namespace;
@@ -233,9 +238,7 @@ public class KubeObject {
 
     /** A MicroTime as the API writes it. */
     public static String microTime(Instant instant) {
-        return java.time.format.DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'")
-                .withZone(java.time.ZoneOffset.UTC)
-                .format(instant);
+        return MICROS.format(instant);
     }
 
     @Override

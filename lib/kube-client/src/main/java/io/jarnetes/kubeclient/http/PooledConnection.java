@@ -17,6 +17,7 @@ import io.netty.handler.codec.http2.Http2SettingsFrame;
 import io.netty.handler.codec.http2.Http2StreamChannel;
 import io.netty.handler.codec.http2.Http2StreamChannelBootstrap;
 import io.netty.handler.codec.http2.Http2StreamFrameToHttpObjectCodec;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
@@ -202,6 +203,10 @@ abstract sealed class PooledConnection {
             Http2 connection = new Http2(channel, codec);
             channel.pipeline()
                     .addLast(
+                            // Requests that are ready together leave in one write.
+                            new FlushConsolidationHandler(
+                                    FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES,
+                                    true),
                             new IdleStateHandler(SILENCE_SECONDS, 0, 0),
                             codec,
                             new Http2MultiplexHandler(new ChannelInboundHandlerAdapter()),

@@ -24,7 +24,9 @@ record Binding(
                 case "Group" -> user.inGroup(name);
                 case "ServiceAccount" -> {
                     String own = namespace.isEmpty() ? bindingNamespace : namespace;
+                    // Each request is compared with all bindings, so most must fail cheaply.
                     yield !own.isEmpty()
+                            && user.name().endsWith(name)
                             && user.name().equals(UserInfo.serviceAccountName(own, name));
                 }
                 default -> false;
@@ -57,7 +59,12 @@ record Binding(
     }
 
     Optional<Subject> subjectFor(UserInfo user) {
-        return subjects.stream().filter(subject -> subject.is(user, namespace)).findFirst();
+        for (Subject subject : subjects) {
+            if (subject.is(user, namespace)) {
+                return Optional.of(subject);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Names the binding in the reason of a decision. */

@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.endpoints;
 
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import java.util.List;
+import java.util.function.Supplier;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Applies a patch. */
@@ -32,7 +33,7 @@ public interface Patcher {
      *     {@code %+v}
      * @param strictErrors duplicate fields of the patch, and unknown fields of its operations
      */
-    record Patched(ObjectNode object, String shown, List<String> strictErrors) {
+    record Patched(ObjectNode object, Supplier<String> shown, List<String> strictErrors) {
         public Patched {
             strictErrors = List.copyOf(strictErrors);
         }

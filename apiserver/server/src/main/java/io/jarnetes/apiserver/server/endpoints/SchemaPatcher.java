@@ -74,7 +74,7 @@ public final class SchemaPatcher implements Patcher {
         // Upstream applies the patch to its own type, where it can't change kind and apiVersion.
         Meta.copyField(current, patched, "kind");
         Meta.copyField(current, patched, "apiVersion");
-        return new Patched(patched, GoText.of(tree.tree()), tree.strictErrors());
+        return new Patched(patched, () -> GoText.of(tree.tree()), tree.strictErrors());
     }
 
     private static Patched operations(byte[] patch, ObjectNode current) throws PatchException {
@@ -98,7 +98,7 @@ public final class SchemaPatcher implements Patcher {
 
     private static Patched shown(JsonNode patched, List<String> strictErrors) {
         if (patched instanceof ObjectNode object) {
-            return new Patched(object, MAPPER.writeValueAsString(object), strictErrors);
+            return new Patched(object, () -> MAPPER.writeValueAsString(object), strictErrors);
         }
         throw ApiException.badRequest("the patch doesn't result in an object");
     }

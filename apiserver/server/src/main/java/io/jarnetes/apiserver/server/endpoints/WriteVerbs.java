@@ -194,7 +194,7 @@ final class WriteVerbs {
     /** The error for a patched object that doesn't fit its type. */
     private static ApiException unfit(Patcher.Patched patched, String why) {
         return ApiException.invalid(
-                "", "", "", List.of(FieldError.invalid("patch", patched.shown(), why)));
+                "", "", "", List.of(FieldError.invalid("patch", patched.shown().get(), why)));
     }
 
     private static Patcher.Type patchType(@Nullable String contentType) {
