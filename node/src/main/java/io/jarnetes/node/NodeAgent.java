@@ -228,7 +228,6 @@ final class NodeAgent implements AutoCloseable {
                                 refusal),
                         now);
         try {
-
             ObjectNode status = step.status();
             if (status != null) {
                 write(pod, status);

@@ -68,7 +68,7 @@ public final class Scheduler implements AutoCloseable {
                         System::nanoTime);
         this.events =
                 new EventRecorder(
-                        client,
+                        client.withOwnLimit(),
                         EventRecorder.Style.EVENTS_V1,
                         config.profiles().getFirst().schedulerName(),
                         config.host(),

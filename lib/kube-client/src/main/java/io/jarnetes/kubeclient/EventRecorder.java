@@ -67,8 +67,7 @@ public final class EventRecorder implements AutoCloseable {
         this.log = log;
         this.correlator = new EventCorrelator(new MonotonicClock());
         // As in client-go, only the newer API is written concurrently. A single writer would fall
-        // behind
-        // the scheduler's bindings, and lose most events of a large workload.
+        // behind the scheduler's bindings, and lose most events of a large workload.
         int count = style == Style.CORE ? 1 : ApiClient.MAX_IN_FLIGHT;
         Thread.Builder threads = Thread.ofVirtual().name("events-" + component);
         for (int i = 0; i < count; i++) {
