@@ -13,6 +13,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.LeaseGrantResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseRevokeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseRevokeResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.ResponseHeader;
 import io.jarnetes.etcd.proto.etcdserverpb.TxnRequest;
 import io.jarnetes.etcd.storage.alarm.AlarmStore.Alarm;
 import io.jarnetes.etcd.storage.alarm.AlarmStore.AlarmType;
@@ -170,18 +171,27 @@ final class RequestApplier {
         return null;
     }
 
+    /** By the time the answer is sent, later entries may have raised the revision. */
+    private ResponseHeader leaseHeader() {
+        return ResponseHeader.newBuilder().setRevision(stores.mvcc().revision()).build();
+    }
+
     private Message leaseGrant(LeaseGrantRequest request) {
         gate.requireSound();
         gate.requireSpace();
         long ttl = stores.lessor().grant(request.getID(), request.getTTL());
-        return LeaseGrantResponse.newBuilder().setID(request.getID()).setTTL(ttl).build();
+        return LeaseGrantResponse.newBuilder()
+                .setHeader(leaseHeader())
+                .setID(request.getID())
+                .setTTL(ttl)
+                .build();
     }
 
     private Message leaseRevoke(LeaseRevokeRequest request, AuthInfo who) {
         gate.requireSound();
         guard.leasePuts(who, request.getID());
         stores.lessor().revoke(request.getID(), stores.mvcc());
-        return LeaseRevokeResponse.getDefaultInstance();
+        return LeaseRevokeResponse.newBuilder().setHeader(leaseHeader()).build();
     }
 
     private Message alarm(AlarmRequest request) {
