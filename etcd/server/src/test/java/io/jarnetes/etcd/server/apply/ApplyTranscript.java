@@ -3,6 +3,8 @@ package io.jarnetes.etcd.server.apply;
 import com.google.protobuf.TextFormat;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.LeaseGrantResponse;
+import io.jarnetes.etcd.proto.etcdserverpb.LeaseRevokeResponse;
 import io.jarnetes.etcd.raft.message.ConfChange;
 import io.jarnetes.etcd.raft.message.ConfState;
 import io.jarnetes.etcd.raft.message.Entry;
@@ -105,7 +107,16 @@ final class ApplyTranscript implements ApplyEvents {
                 prefix
                         + (failure != null
                                 ? "refused: " + failure.getMessage()
-                                : "revision " + Objects.requireNonNull(stores).mvcc().revision()));
+                                : "revision " + revision(result)));
+    }
+
+    /** An answer about a lease must have its revision already, because it is sent later. */
+    private long revision(ApplyResult result) {
+        return switch (result.response()) {
+            case LeaseGrantResponse grant -> grant.getHeader().getRevision();
+            case LeaseRevokeResponse revoke -> revoke.getHeader().getRevision();
+            case null, default -> Objects.requireNonNull(stores).mvcc().revision();
+        };
     }
 
     @Override
