@@ -317,7 +317,7 @@ public final class ResourceStorage {
 
     /**
      * Whether a write can be skipped because it changes nothing. A value that has to be encrypted
-     * again is always written. For a cached object, true is only a reason to ask etcd.
+     * again is always written. A match with a cached object must be confirmed by reading etcd.
      */
     private boolean unchanged(String key, Current current, byte[] plain) {
         byte[] stored = current.stored();

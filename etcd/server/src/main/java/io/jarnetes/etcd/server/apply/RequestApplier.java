@@ -173,7 +173,7 @@ final class RequestApplier {
 
     /** By the time the answer is sent, later entries may have raised the revision. */
     private ResponseHeader leaseHeader() {
-        return ResponseHeader.newBuilder().setRevision(stores.mvcc().revision()).build();
+        return Messages.revision(stores.mvcc().revision());
     }
 
     private Message leaseGrant(LeaseGrantRequest request) {

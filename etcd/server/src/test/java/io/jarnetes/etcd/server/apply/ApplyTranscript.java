@@ -110,7 +110,7 @@ final class ApplyTranscript implements ApplyEvents {
                                 : "revision " + revision(result)));
     }
 
-    /** An answer about a lease must have its revision already, because it is sent later. */
+    /** For leases, shows the response's own revision, which the applier must set. */
     private long revision(ApplyResult result) {
         return switch (result.response()) {
             case LeaseGrantResponse grant -> grant.getHeader().getRevision();
