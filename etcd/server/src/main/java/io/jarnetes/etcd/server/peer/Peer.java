@@ -29,7 +29,7 @@ final class Peer {
         this.context = context;
         this.id = id;
         urls = new UrlPicker(peerUrls);
-        status = new PeerStatus(id, context.log(), context.metrics(), context.raft());
+        status = new PeerStatus(context, id, this::isStreaming);
         appends = new StreamWriter(context, id, StreamType.MSG_APP_V2, status);
         others = new StreamWriter(context, id, StreamType.MESSAGE, status);
         appendReader = new StreamReader(context, id, StreamType.MSG_APP_V2, urls, status);
@@ -85,12 +85,16 @@ final class Peer {
         }
         boolean delivered = toAppends.isEmpty() || appends.send(toAppends);
         if (!toOthers.isEmpty()) {
-            delivered &= others.isAttached() ? others.send(toOthers) : post(toOthers);
+            delivered &= isStreaming() ? others.send(toOthers) : post(toOthers);
         }
         if (!delivered) {
             context.metrics().sentFailure(id);
             context.raft().reportUnreachable(id);
         }
+    }
+
+    private boolean isStreaming() {
+        return others.isAttached();
     }
 
     private boolean post(List<Message> messages) {

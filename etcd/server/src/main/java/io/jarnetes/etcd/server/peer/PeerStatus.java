@@ -3,6 +3,7 @@ package io.jarnetes.etcd.server.peer;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.raft.message.Ids;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Whether a peer is reachable, judging by the last attempt. */
@@ -11,15 +12,20 @@ final class PeerStatus {
     private final Log log;
     private final PeerMetrics metrics;
     private final PeerRaft raft;
+    private final BooleanSupplier streaming;
     private boolean active;
     private long sinceNanos;
     private volatile String version = "";
 
-    PeerStatus(long id, Log log, PeerMetrics metrics, PeerRaft raft) {
+    /**
+     * @param streaming whether messages go to the peer on a stream, instead of by POST
+     */
+    PeerStatus(PeerContext context, long id, BooleanSupplier streaming) {
         this.id = id;
-        this.log = log;
-        this.metrics = metrics;
-        this.raft = raft;
+        this.log = context.log();
+        this.metrics = context.metrics();
+        this.raft = context.raft();
+        this.streaming = streaming;
     }
 
     void activate() {
@@ -58,6 +64,16 @@ final class PeerStatus {
                 "error",
                 error);
         metrics.active(id, false);
+    }
+
+    /**
+     * Notes that a message's POST has failed, unless a stream has opened in the meantime. Only new
+     * connections activate a peer, so it would stay inactive for as long as that stream works.
+     */
+    synchronized void postFailed(String reason) {
+        if (!streaming.getAsBoolean()) {
+            deactivate("write", "pipeline", reason);
+        }
     }
 
     /** The version that the peer reports; empty until it has done so. */

@@ -163,7 +163,7 @@ final class Pipeline {
             return;
         }
         urls.unreachable(base);
-        status.deactivate("write", "pipeline", PeerErrors.text(why));
+        status.postFailed(PeerErrors.text(why));
         context.metrics().sentFailure(peer);
         context.raft().reportUnreachable(peer);
         if (why instanceof RemovedAnswerException) {

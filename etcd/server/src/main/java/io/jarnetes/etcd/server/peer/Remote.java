@@ -14,7 +14,7 @@ final class Remote {
 
     Remote(PeerContext context, long id, List<URI> peerUrls) {
         UrlPicker urls = new UrlPicker(peerUrls);
-        PeerStatus status = new PeerStatus(id, context.log(), context.metrics(), context.raft());
+        PeerStatus status = new PeerStatus(context, id, () -> false);
         pipeline = new Pipeline(context, id, urls, status);
         snapshots = new SnapshotSender(context, id, urls, status);
     }

@@ -42,7 +42,7 @@ class RefusedHandshakesTest {
         transport =
                 new PeerTransport(
                         new PeerConfig(1, 7, "3.6.14", List.of(), () -> tls),
-                        new Deaf(),
+                        new DeafRaft(),
                         new PeerLoops(group, Runnable::run),
                         PeerMetrics.NONE,
                         new Supervisor(Log.none(), failure -> {}),
@@ -78,7 +78,7 @@ class RefusedHandshakesTest {
     @Test
     void messagesPauseAfterARefusal() {
         PeerContext context = transport.context();
-        PeerStatus status = new PeerStatus(2, Log.none(), context.metrics(), context.raft());
+        PeerStatus status = new PeerStatus(context, 2, () -> false);
         Pipeline pipeline = new Pipeline(context, 2, new UrlPicker(List.of(url)), status);
         Message message = Message.of(MessageType.MSG_HEARTBEAT).from(1).to(2).build();
         assertThat(pipeline.send(message)).isTrue();
@@ -96,24 +96,5 @@ class RefusedHandshakesTest {
             }
             refused.release();
         }
-    }
-
-    private static final class Deaf implements PeerRaft {
-        @Override
-        public void process(Message message) {}
-
-        @Override
-        public boolean isIdRemoved(long id) {
-            return false;
-        }
-
-        @Override
-        public void reportUnreachable(long id) {}
-
-        @Override
-        public void reportSnapshot(long id, boolean delivered) {}
-
-        @Override
-        public void removedFromCluster() {}
     }
 }
