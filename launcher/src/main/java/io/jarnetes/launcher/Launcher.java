@@ -10,6 +10,7 @@ import io.jarnetes.launcher.text.TextEncoding;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.PkiException;
 import io.jarnetes.text.pem.TlsException;
+import java.security.Security;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +48,19 @@ public final class Launcher {
 
     static void prepareProcess() {
         HeapKeeper.start();
+        disableNameCache();
         configureNetty();
         JavaLogs.install();
+    }
+
+    /**
+     * Like Go, looks a name up for each connection. A container's name appears only when it starts,
+     * and may have another address after a restart. The JDK would remember an address for 30
+     * seconds, and a failure for ten.
+     */
+    private static void disableNameCache() {
+        Security.setProperty("networkaddress.cache.ttl", "0");
+        Security.setProperty("networkaddress.cache.negative.ttl", "0");
     }
 
     /** Switches off what slows Netty down and what nothing here needs. */

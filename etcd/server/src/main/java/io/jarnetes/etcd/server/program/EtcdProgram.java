@@ -17,7 +17,6 @@ import io.jarnetes.etcd.storage.disk.DiskException;
 import io.jarnetes.text.flags.FlagException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.Security;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -191,10 +190,6 @@ public final class EtcdProgram implements Program {
     private record Start(EtcdConfig config, @Nullable DiscoveryService discovery, Log log) {}
 
     private int serve(Start start, Invocation invocation) throws InterruptedException {
-        // When containers start together, their names can be resolved only a moment later. The JDK
-        // would remember the first failure for ten seconds. It reads this property only once, at
-        // the first look-up.
-        Security.setProperty("networkaddress.cache.negative.ttl", "0");
         Log log = start.log();
 
         EtcdRuntime runtime = shared == null ? EtcdRuntime.create(LOOP_THREADS) : shared;
