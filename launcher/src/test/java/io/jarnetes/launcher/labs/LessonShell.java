@@ -89,12 +89,12 @@ final class LessonShell {
      */
     List<List<String>> type(List<String> commands, Path programs, Map<String, String> variables)
             throws IOException {
-        return run(replaced(script(commands), ports), commands.size(), "", programs, variables);
+        return run(replaced(script(commands), ports), commands, "", programs, variables);
     }
 
     /** Like {@link #type}, for a student who begins at the top of their clone. */
     List<List<String>> typeOnTheHost(List<String> commands, Student student) throws IOException {
-        return run(student, replaced(script(commands), ports), commands.size());
+        return run(student, replaced(script(commands), ports), commands);
     }
 
     /**
@@ -108,14 +108,15 @@ final class LessonShell {
         String tools =
                 "docker compose run --rm -T -e ETCDCTL_COMMAND_TIMEOUT -e ETCDCTL_DIAL_TIMEOUT"
                         + " tools bash -c \"$(cat %s)\"\n".formatted(inside);
-        return run(student, script(commands.subList(0, 1)) + tools, commands.size());
+        return run(student, script(commands.subList(0, 1)) + tools, commands);
     }
 
     private static String script(List<String> commands) {
         return String.join(END, commands) + END;
     }
 
-    private List<List<String>> run(Student student, String text, int commands) throws IOException {
+    private List<List<String>> run(Student student, String text, List<String> commands)
+            throws IOException {
         Map<String, String> variables = new HashMap<>(student.variables());
         WorkshopPorts.VARIABLES.forEach(
                 (port, names) -> names.forEach(name -> variables.put(name, port(port))));
@@ -124,11 +125,15 @@ final class LessonShell {
     }
 
     /**
-     * @param commands the number of commands in the text
+     * @param commands those in the text
      * @param prefix words before the shell's own, to run it as another user
      */
     private List<List<String>> run(
-            String text, int commands, String prefix, Path programs, Map<String, String> variables)
+            String text,
+            List<String> commands,
+            String prefix,
+            Path programs,
+            Map<String, String> variables)
             throws IOException {
         Path script = folder.resolve("script");
         Files.writeString(script, "trap 'kill -KILL 0' EXIT\n" + text);
@@ -157,10 +162,14 @@ final class LessonShell {
         for (String part : replaced(output, back).split("\u0001\n", -1)) {
             outputs.add(part.lines().map(String::stripTrailing).toList());
         }
+        // The summary of a test run has only a message's first lines.
+        String last = commands.get(Math.min(outputs.size(), commands.size()) - 1);
         assertThat(outputs)
-                .as("commands in %s; the last one ended the shell:\n%s", script, output)
-                .hasSize(commands + 1);
-        return outputs.subList(0, commands);
+                .as(
+                        "the shell ended or ran out of time in: %s\nlatest output first: %s",
+                        last, outputs.reversed())
+                .hasSize(commands.size() + 1);
+        return outputs.subList(0, commands.size());
     }
 
     private static String replaced(String text, Map<String, String> ports) {
