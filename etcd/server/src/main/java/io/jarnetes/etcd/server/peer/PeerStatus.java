@@ -67,12 +67,12 @@ final class PeerStatus {
     }
 
     /**
-     * Notes that a message's POST has failed, unless a stream has opened in the meantime. Only new
-     * connections activate a peer, so it would stay inactive for as long as that stream works.
+     * Notes that a POST has failed, unless the stream for messages is open. Only new connections
+     * activate a peer, so it would stay inactive for as long as that stream works.
      */
-    synchronized void postFailed(String reason) {
+    synchronized void postFailed(String action, String source, String reason) {
         if (!streaming.getAsBoolean()) {
-            deactivate("write", "pipeline", reason);
+            deactivate(action, source, reason);
         }
     }
 

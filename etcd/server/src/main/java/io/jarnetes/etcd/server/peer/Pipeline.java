@@ -163,7 +163,7 @@ final class Pipeline {
             return;
         }
         urls.unreachable(base);
-        status.postFailed(PeerErrors.text(why));
+        status.postFailed("write", "pipeline", PeerErrors.text(why));
         context.metrics().sentFailure(peer);
         context.raft().reportUnreachable(peer);
         if (why instanceof RemovedAnswerException) {

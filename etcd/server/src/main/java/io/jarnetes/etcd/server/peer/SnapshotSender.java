@@ -95,7 +95,7 @@ final class SnapshotSender {
             log("sent database snapshot", snapshot, null);
         } else {
             urls.unreachable(base);
-            status.deactivate("post", "sendMsgSnap", PeerErrors.text(why));
+            status.postFailed("post", "sendMsgSnap", PeerErrors.text(why));
             context.metrics().sentFailure(peer);
             context.raft().reportUnreachable(peer);
             log("failed to send database snapshot", snapshot, PeerErrors.text(why));

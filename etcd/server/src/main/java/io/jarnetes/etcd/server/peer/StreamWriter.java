@@ -95,6 +95,8 @@ final class StreamWriter {
             return false;
         }
         connection = null;
+        // Under the lock, so that this can't follow the next connection's activation.
+        status.deactivate("write", type.toString(), "the connection was closed");
         return true;
     }
 
@@ -210,7 +212,6 @@ final class StreamWriter {
                 timer.cancel(false);
             }
             if (detach(this)) {
-                status.deactivate("write", type.toString(), "the connection was closed");
                 log("lost TCP streaming connection with remote peer");
                 context.raft().reportUnreachable(peer);
             }
