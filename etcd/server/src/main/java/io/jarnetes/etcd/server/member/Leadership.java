@@ -12,9 +12,11 @@ import io.jarnetes.etcd.server.metrics.ServerMetrics;
 import io.jarnetes.etcd.server.peer.Transport;
 import io.jarnetes.etcd.storage.membership.Member;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Leadership {
     private static final int EXPIRE_EVERY_TICKS = 5;
+    private static final int MAX_WAITS = 100;
 
     private final EtcdConfig.Timing timing;
     private final BootState boot;
@@ -42,7 +45,7 @@ final class Leadership {
     /** While there is no leader, the time since when. */
     private long leaderlessNanos = System.nanoTime();
 
-    private @Nullable LeaderWait leaderWait;
+    private final List<LeaderWait> waits = new ArrayList<>();
 
     private record LeaderWait(
             long target, CompletableFuture<Void> future, long expiresAtTick, long beganNanos) {}
@@ -87,11 +90,7 @@ final class Leadership {
             metrics.hasLeader.set(state.lead() == 0 ? 0 : 1);
         }
         metrics.isLeader.set(state.raftState() == StateType.LEADER ? 1 : 0);
-        LeaderWait wait = leaderWait;
-        if (wait != null && state.lead() == wait.target()) {
-            leaderWait = null;
-            moved(wait);
-        }
+        take(wait -> wait.target() == state.lead()).forEach(this::moved);
         listener.accept(state);
     }
 
@@ -127,19 +126,14 @@ final class Leadership {
             int failed = proposals.expire(this::timedOut);
             metrics.proposalsFailed.add(failed);
         }
-        LeaderWait wait = leaderWait;
-        if (wait != null && wait.expiresAtTick() <= ticks) {
-            leaderWait = null;
+        for (LeaderWait wait : take(each -> each.expiresAtTick() <= ticks)) {
             wait.future().completeExceptionally(ServerError.TIMEOUT_LEADER_TRANSFER.exception());
         }
     }
 
-    /** Fails a waiting leadership transfer, after the raft thread has ended. */
+    /** Fails waiting leadership transfers, after the raft thread has ended. */
     void close(RuntimeException reason) {
-        LeaderWait wait = leaderWait;
-        if (wait != null) {
-            wait.future().completeExceptionally(reason);
-        }
+        waits.forEach(wait -> wait.future().completeExceptionally(reason));
     }
 
     // ---- leadership transfers
@@ -159,16 +153,28 @@ final class Leadership {
 
     /**
      * Completes {@code moved} when {@code target} leads, at once if it already does, or fails it
-     * after an election time-out.
+     * after a request's time-out. Raft gives up after one election time-out, but a slow target may
+     * still win later.
      */
     void await(long target, CompletableFuture<Void> moved) {
-        long expires = ticks + timing.electionTicks();
+        long expires = ticks + timing.request().dividedBy(timing.heartbeat());
         LeaderWait wait = new LeaderWait(target, moved, expires, System.nanoTime());
         if (status.lead() == target) {
             moved(wait);
+        } else if (waits.size() < MAX_WAITS) {
+            waits.add(wait);
         } else {
-            leaderWait = wait;
+            moved.completeExceptionally(ServerError.TOO_MANY_REQUESTS.exception());
         }
+    }
+
+    private List<LeaderWait> take(Predicate<LeaderWait> ended) {
+        if (waits.isEmpty()) {
+            return List.of();
+        }
+        List<LeaderWait> taken = waits.stream().filter(ended).toList();
+        waits.removeAll(taken);
+        return taken;
     }
 
     /**

@@ -252,7 +252,9 @@ final class RaftSide implements DriverEvents, ApplyDriver.Raft {
         return loop.ask(
                         () -> {
                             leadership.await(target, moved);
-                            driver.node().transferLeadership(target);
+                            if (!moved.isCompletedExceptionally()) {
+                                driver.node().transferLeadership(target);
+                            }
                             return moved;
                         })
                 .thenCompose(begun -> begun);
