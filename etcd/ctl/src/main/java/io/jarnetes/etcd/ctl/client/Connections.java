@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Connections implements AutoCloseable {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+
+    /** Short, so that a member that starts late in a command's five seconds is still reached. */
+    private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
 
     private final List<Endpoint> endpoints;
     private final Dialer dialer;
