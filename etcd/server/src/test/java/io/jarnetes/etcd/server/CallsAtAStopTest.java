@@ -84,7 +84,7 @@ class CallsAtAStopTest {
                             ? builder.usePlaintext().build()
                             : builder.sslContext(ClientTls.fromPem(cert, cert, key)).build();
             cluster.stop(1);
-            Eventually.until("the loss of the quorum", () -> cluster.leader() == -1);
+            Eventually.until("the loss of the quorum", () -> !cluster.hasLeader());
             openAll(channel);
             Eventually.until("all calls to arrive", () -> started(cluster) >= ends.size());
             long begun = System.nanoTime();

@@ -30,6 +30,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -136,9 +137,10 @@ class EtcdServerTest {
     void anExpiredLeaseDeletesItsKeys() throws Exception {
         try (TestCluster cluster = TestCluster.plain(dir, 1).startAll()) {
             EtcdClient client = cluster.client();
-            long id = await(client.lease().grant(1, 0)).id();
+            long id = await(client.lease().grant(3600, 0)).id();
             await(client.kv().put(new Op.Put(A, A, id, false, false, false)));
             assertThat(await(client.lease().timeToLive(id, true)).keys()).hasSize(1);
+            cluster.time().advance(Duration.ofHours(1));
             Eventually.until(
                     "the key of a lease that ran out",
                     () -> await(client.kv().get(A)).count() == 0);

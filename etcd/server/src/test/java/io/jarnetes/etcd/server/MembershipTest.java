@@ -284,10 +284,12 @@ class MembershipTest {
     @Test
     void aMemberOfThreeIsForcedIntoANewCluster() throws Exception {
         try (TestCluster cluster = lax(3)) {
-            put(cluster.client(), A);
+            // It keeps only the entries that it knows to be committed.
+            put(cluster.clientOf(1), A);
             for (int i = 0; i < 3; i++) {
                 cluster.stop(i);
             }
+            EtcdConfig ordinary = cluster.config(1);
             cluster.configure(1, MembershipTest::forced);
             cluster.start(1);
             put(cluster.clientOf(1), B);
@@ -296,7 +298,7 @@ class MembershipTest {
             assertThat(cluster.log(1)).contains("\"msg\":\"forcing restart member\"");
             // From here on it starts like any other member.
             cluster.stop(1);
-            cluster.configure(1, MembershipTest::lax);
+            cluster.configure(1, _ -> ordinary);
             cluster.start(1);
             assertThat(count(cluster.clientOf(1))).isEqualTo(2);
         }
@@ -387,13 +389,14 @@ class MembershipTest {
     @Test
     void withoutAQuorumOnlySerializableReadsAreAnswered() throws Exception {
         try (TestCluster cluster = lax(2)) {
-            put(cluster.client(), A);
-            cluster.stop(1);
-            EtcdClient client = cluster.clientOf(0);
+            int left = cluster.leader();
+            EtcdClient client = cluster.clientOf(left);
+            put(client, A);
+            cluster.stop(1 - left);
+            var lost = client.kv().withTimeout(Duration.ofSeconds(60)).put(A, B);
             assertThat(await(client.kv().range(RangeOptions.key(A).asSerializable())).count())
                     .isEqualTo(1);
-            assertThatThrownBy(
-                            () -> await(client.kv().withTimeout(Duration.ofSeconds(60)).put(A, B)))
+            assertThatThrownBy(() -> await(lost))
                     .hasMessageStartingWith("etcdserver: request timed out");
             assertThatThrownBy(() -> await(client.kv().withTimeout(Duration.ofSeconds(2)).get(A)))
                     .isInstanceOf(EtcdException.class);

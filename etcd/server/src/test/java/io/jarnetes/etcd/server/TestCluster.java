@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server;
 
+import io.jarnetes.base.Eventually;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.TestPorts;
 import io.jarnetes.base.log.Log;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +91,13 @@ public final class TestCluster implements AutoCloseable {
         for (int i = 0; i < configs.size(); i++) {
             server(i).awaitReady(READY_MILLIS);
         }
+        // The version is proposed in the background, and a test's first request could overtake it.
+        Eventually.until(
+                "the cluster's version",
+                () ->
+                        IntStream.range(0, configs.size())
+                                .allMatch(i ->
+                                        server(i).member().stores().cluster().version() != null));
         return this;
     }
 
@@ -178,7 +187,23 @@ public final class TestCluster implements AutoCloseable {
         return configs.stream().map(c -> c.urls().listenClient().getFirst()).toList();
     }
 
+    /** Waits for the end of an election, which a busy machine can cause at any time. */
     int leader() {
+        AtomicInteger leader = new AtomicInteger();
+        Eventually.until(
+                "a leader",
+                () -> {
+                    leader.set(findLeader());
+                    return leader.get() >= 0;
+                });
+        return leader.get();
+    }
+
+    boolean hasLeader() {
+        return findLeader() >= 0;
+    }
+
+    private int findLeader() {
         for (int i = 0; i < servers.size(); i++) {
             EtcdServer server = servers.get(i);
             if (server != null && server.member().isLeader()) {

@@ -73,6 +73,7 @@ final class BackPressureTest {
             cluster.startAll();
             MemberCore core = cluster.server(0).member().core();
             EtcdMember member = cluster.server(0).member();
+            Eventually.until("the start's proposals", () -> core.proposals().pending() == 0);
             CountDownLatch go = new CountDownLatch(1);
             CompletableFuture<Boolean> held = core.raft().ask(driver -> await(go));
             List<CompletableFuture<Message>> taken = new ArrayList<>();

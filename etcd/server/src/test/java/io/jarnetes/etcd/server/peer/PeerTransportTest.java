@@ -48,9 +48,9 @@ final class PeerTransportTest {
             }
             for (TestMember m : cluster.members()) {
                 Eventually.until("200 entries", () -> texts(m).split(" ").length == 200);
-                assertThat(texts(m)).isEqualTo(texts(leader));
-                assertThat(m.transport().activePeers()).isEqualTo(2);
+                Eventually.until("both peers", () -> m.transport().activePeers() == 2);
             }
+            assertThat(cluster.members()).map(PeerTransportTest::texts).containsOnly(texts(leader));
             other.call(() -> {
                 other.node().readIndex("r1".getBytes(UTF_8));
                 return 0;
