@@ -60,7 +60,7 @@ class ComposeTest {
         try (Lab lab = Lab.of("01-etcd-cluster", dir, memberPorts(ports))) {
             lab.up();
             Tools tools = etcdctl(ports);
-            tools.until("etcdctl member list", text -> text.lines().count() == 3);
+            tools.until("etcdctl endpoint health 2>&1 | grep -c 'is healthy'", "3\n"::equals);
             assertThat(tools.ok("etcdctl member list | sort"))
                     .containsSubsequence(
                             "88d11e2649dad027, started, etcd-2, http://etcd-2:2380,",

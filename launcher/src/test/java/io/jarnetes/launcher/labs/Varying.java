@@ -10,12 +10,12 @@ final class Varying {
     /** The order matters: later rules see the result of earlier ones. */
     private static final Map<String, String> RULES =
             ordered(
+                    // Random suffixes of names, some of which look like durations.
+                    "(-[0-9a-f]{8,10})-[a-z0-9]{5}\\b", "$1-xxxxx",
                     // Times and durations.
                     "\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?Z", "TIME",
                     "\\b(\\d+(\\.\\d+)?(ms|µs|[hms]))+\\b", "TIME",
-                    // Random suffixes of names; IDs of members, clusters, leases and objects;
-                    // hashes.
-                    "(-[0-9a-f]{8,10})-[a-z0-9]{5}\\b", "$1-xxxxx",
+                    // IDs of members, clusters, leases and objects; hashes.
                     "\\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\\b", "ID",
                     "\\b[0-9a-f]{8,16}\\b", "ID",
                     // Addresses, revisions and sizes.
