@@ -22,6 +22,7 @@ import java.util.Map;
  */
 public record PodInfo(
         Pod pod,
+        String uid,
         Resources requests,
         Resources assumed,
         List<HostPort> ports,
@@ -41,6 +42,7 @@ public record PodInfo(
         Resources requests = Resources.requested(pod);
         return new PodInfo(
                 pod,
+                pod.uid(),
                 requests,
                 assumed(pod, requests),
                 HostPort.allOf(pod.spec()),
@@ -80,10 +82,6 @@ public record PodInfo(
 
     public String namespace() {
         return pod.namespace();
-    }
-
-    public String uid() {
-        return pod.uid();
     }
 
     /** The node that the pod is bound to; empty if there is none. */
