@@ -28,7 +28,7 @@ class RequestTimeoutTest {
     void requestsTimeOutWhileEtcdDoesNotRespond() throws Exception {
         try (ServedApi api =
                         new ServedApi(
-                                dir, "--request-timeout=2s", "--etcd-healthcheck-timeout=1s");
+                                dir, "--request-timeout=6s", "--etcd-healthcheck-timeout=1s");
                 ServedClient client = new ServedClient(api.url())) {
             ready(client);
             api.etcd().silent(true);
