@@ -85,6 +85,12 @@ class EtcdctlInShellTest {
     }
 
     @Test
+    void theCommandTimeoutMayComeFromItsVariable() {
+        assertThat(run("ETCDCTL_COMMAND_TIMEOUT=1ns ours get town").output())
+                .endsWith("Error: context deadline exceeded\n");
+    }
+
+    @Test
     void wordsAreBytesAndFlagsMayComeFirst() {
         assertThat(
                         run("ours put town $'K\\xf6ln'; ours --consistency s get town --print-value-only | od -An -tx1")

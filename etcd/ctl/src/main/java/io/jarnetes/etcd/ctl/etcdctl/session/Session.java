@@ -46,6 +46,8 @@ public final class Session {
 
     /** The deadline for a short command. */
     public Deadline deadline() {
+        // Upstream reads the variables later, and so mostly ignores ETCDCTL_COMMAND_TIMEOUT.
+        config();
         return Deadline.in(globals.commandTimeout.get());
     }
 
