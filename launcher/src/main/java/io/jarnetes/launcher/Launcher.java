@@ -54,9 +54,8 @@ public final class Launcher {
     }
 
     /**
-     * Like Go, looks a name up for each connection. A container's name appears only when it starts,
-     * and may have another address after a restart. The JDK would remember an address for 30
-     * seconds, and a failure for ten.
+     * Turns off the JDK's DNS cache, which keeps addresses for 30 seconds and failures for ten. A
+     * container's name resolves only while it runs, and its address can change at a restart.
      */
     private static void disableNameCache() {
         Security.setProperty("networkaddress.cache.ttl", "0");

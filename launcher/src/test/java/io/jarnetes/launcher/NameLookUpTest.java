@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The JDK reads its settings for names only once, so this needs a process of its own. */
+/** The JDK reads its DNS settings only once, so this test starts a new JVM. */
 final class NameLookUpTest {
     private static final String HOSTS = "jdk.net.hosts.file";
 

@@ -284,7 +284,7 @@ class MembershipTest {
     @Test
     void aMemberOfThreeIsForcedIntoANewCluster() throws Exception {
         try (TestCluster cluster = lax(3)) {
-            // It keeps only the entries that it knows to be committed.
+            // Write through m1, because it will drop entries that it hasn't seen committed.
             put(cluster.clientOf(1), A);
             for (int i = 0; i < 3; i++) {
                 cluster.stop(i);

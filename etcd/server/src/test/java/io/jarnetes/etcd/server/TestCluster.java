@@ -187,7 +187,7 @@ public final class TestCluster implements AutoCloseable {
         return configs.stream().map(c -> c.urls().listenClient().getFirst()).toList();
     }
 
-    /** Waits for the end of an election, which a busy machine can cause at any time. */
+    /** Waits until there is a leader. On a busy machine, an election can start at any time. */
     int leader() {
         AtomicInteger leader = new AtomicInteger();
         Eventually.until(

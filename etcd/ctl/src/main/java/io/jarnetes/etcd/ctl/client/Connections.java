@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class Connections implements AutoCloseable {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
 
-    /** Short, so that a member that starts late in a command's five seconds is still reached. */
+    /** Retry often, or a command could time out although the member has just started. */
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
 
     private final List<Endpoint> endpoints;

@@ -153,8 +153,8 @@ final class Leadership {
 
     /**
      * Completes {@code moved} when {@code target} leads, at once if it already does, or fails it
-     * after a request's time-out. Raft gives up after one election time-out, but a slow target may
-     * still win later.
+     * after a request's time-out. This is longer than raft waits, because a slow target can still
+     * win the election.
      */
     void await(long target, CompletableFuture<Void> moved) {
         long expires = ticks + timing.request().dividedBy(timing.heartbeat());

@@ -67,8 +67,8 @@ final class PeerStatus {
     }
 
     /**
-     * Notes that a POST has failed, unless the stream for messages is open. Only new connections
-     * activate a peer, so it would stay inactive for as long as that stream works.
+     * Marks the peer as inactive after a failed POST. The failure is ignored while the message
+     * stream is open, because nothing would mark the peer as active again.
      */
     synchronized void postFailed(String action, String source, String reason) {
         if (!streaming.getAsBoolean()) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A message to a container's old address fails only after the container is back. */
+/** A POST to a peer's old address can fail after the peer has reconnected. */
 class LatePostTest {
     private final EventLoopGroup group =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
@@ -44,7 +44,7 @@ class LatePostTest {
         group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 
-    /** The stream of appends doesn't replace posts, so their failure still counts. */
+    /** With only the append stream open, heartbeats still go by POST, so a failure counts. */
     @ParameterizedTest
     @CsvSource({"MESSAGE, 1", "MSG_APP_V2, 0"})
     void aPeerWithAMessageStreamStaysActive(StreamType opened, int active) throws IOException {
