@@ -1,6 +1,6 @@
 # The image `jarnetes`, compiled from the sources: our programs with a Java runtime of their own, and
 # the tools that the lessons use. Everything else comes from Debian, for the architecture of the base
-# image. docs/CONTAINERS.md says how to use it.
+# image. docs/guide/docker.md says how to use it.
 ARG JARNETES_BASE=debian:trixie-slim
 
 FROM ${JARNETES_BASE} AS jdk

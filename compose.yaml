@@ -1,5 +1,5 @@
 # `docker compose up` starts the whole control plane. This is the lab compose/06-all-in-one, with the
-# same containers and data. docs/CONTAINERS.md describes all labs.
+# same containers and data. docs/guide/docker.md describes all labs.
 name: 06-all-in-one
 
 services:

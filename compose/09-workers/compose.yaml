@@ -1,5 +1,5 @@
 # The control plane and two workers that run real containers. The control plane's data lie in the
-# folder jarnetes-data; the workers keep images and volumes in Docker's volumes. See docs/WORKERS.md.
+# folder jarnetes-data; the workers keep images and volumes in Docker's volumes. See docs/guide/workers.md.
 x-jarnetes: &jarnetes
   image: jarnetes
   pull_policy: never

@@ -1,5 +1,5 @@
 # The image `jarnetes-worker`: a node made of upstream's kubelet, kube-proxy and CoreDNS, and Debian's
-# containerd. It needs only this folder. docs/WORKERS.md says how to use it.
+# containerd. It needs only this folder. docs/guide/workers.md says how to use it.
 ARG JARNETES_BASE=debian:trixie-slim
 # An image that has upstream's programs in /usr/bin, for machines that can't download them.
 ARG JARNETES_WORKER_PROGRAMS=released

@@ -324,7 +324,9 @@ class ArchitectureTest {
     static final ArchRule never9NoCyclesBetweenPackagesOfEtcd =
             slices().matching("io.jarnetes.etcd.(**)").should().beFreeOfCycles();
 
-    /** A class in docs/SOURCE.md, written with the end of its package: {@code storage/Cacher}. */
+    /**
+     * A class in docs/dev/source.md, written with the end of its package: {@code storage/Cacher}.
+     */
     private static final Pattern NAMED_CLASS = Pattern.compile("`((?:[a-z0-9]+/)*[A-Z]\\w+)`");
 
     @ArchTest
@@ -333,7 +335,7 @@ class ArchitectureTest {
                 classes.stream().map(each -> each.getName().replace('.', '/')).toList();
         List<String> named =
                 NAMED_CLASS
-                        .matcher(Files.readString(Path.of("..", "docs", "SOURCE.md")))
+                        .matcher(Files.readString(Path.of("..", "docs/dev/source.md")))
                         .results()
                         .map(found -> "/" + found.group(1))
                         .toList();

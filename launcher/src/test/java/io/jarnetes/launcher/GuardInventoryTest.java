@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Each line of {@code docs/guards} names a test, or a passage of MISSING.md, that exists. */
+/**
+ * Each line of {@code docs/dev/upstream-checks} names a test, or a passage of missing.md, that
+ * exists.
+ */
 class GuardInventoryTest {
 
     private static final Path TOP = Path.of("..");
@@ -25,12 +28,12 @@ class GuardInventoryTest {
 
     @Test
     void everyGuardIsTestedOrSaidToBeMissing() throws IOException {
-        index(TOP.resolve("docs/MISSING.md"));
+        index(TOP.resolve("docs/reference/missing.md"));
         for (var module : MODULE.matcher(text(TOP.resolve("pom.xml"))).results().toList()) {
             index(TOP.resolve(module.group(1)).resolve("src/test"));
         }
 
-        try (Stream<Path> tables = Files.list(TOP.resolve("docs/guards"))) {
+        try (Stream<Path> tables = Files.list(TOP.resolve("docs/dev/upstream-checks"))) {
             List<String> guards =
                     tables.filter(file -> file.toString().endsWith(".tsv"))
                             .flatMap(file -> text(file).lines().skip(1))

@@ -43,7 +43,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Makes every call in the blocks of docs/MISSING.md, and checks that no other call is missing. */
+/**
+ * Makes every call in the blocks of docs/reference/missing.md, and checks that no other call is
+ * missing.
+ */
 @Tag("e2e")
 class MissingApiTest {
 

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The code blocks of docs/MISSING.md. */
+/** The code blocks of docs/reference/missing.md. */
 final class MissingList {
 
     private static final String FENCE = "```";
@@ -23,7 +23,7 @@ final class MissingList {
     static List<String> lines(String kind) throws IOException {
         List<String> lines = new ArrayList<>();
         String open = null;
-        for (String line : Files.readAllLines(Path.of("..", "docs", "MISSING.md"))) {
+        for (String line : Files.readAllLines(Path.of("..", "docs/reference/missing.md"))) {
             if (line.startsWith(FENCE)) {
                 open = open == null ? line.substring(FENCE.length()) : null;
             } else if (kind.equals(open)) {

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs every command line in docs/MISSING.md's code blocks and expects the message that the feature
- * is missing.
+ * Runs every command line in docs/reference/missing.md's code blocks and expects the message that
+ * the feature is missing.
  */
 class MissingTest {
 

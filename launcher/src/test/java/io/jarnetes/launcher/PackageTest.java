@@ -132,7 +132,8 @@ class PackageTest {
                         .formatted(repository);
         Files.writeString(
                 project.resolve("pom.xml"),
-                code("docs/TESTING.md", "xml").replace("</project>", packed + "</project>"));
+                code("docs/guide/java-tests.md", "xml")
+                        .replace("</project>", packed + "</project>"));
         Files.writeString(sources.resolve("OperatorTest.java"), code("README.md", "java"));
         tools.ok(OTHERS.formatted(dir.resolve("m2")));
         String maven = ". " + HACK + "/lib/java && need_java && need_maven && cd " + project;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What docs/WORKERS.md promises of the lab's network and images. */
+/** What docs/guide/workers.md promises of the lab's network and images. */
 @Tag("workers")
 @ExtendWith(SharedLab.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

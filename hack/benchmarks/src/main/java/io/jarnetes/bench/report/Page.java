@@ -39,7 +39,7 @@ public final class Page {
             ## Machine and method
 
             %s`hack/bench` writes this page; don't edit it by hand. \
-            [Commands](../../docs/COMMANDS.md#benchmarks) describes its flags.
+            [Commands](../../docs/reference/commands.md#benchmarks) describes its flags.
 
             - Both sides of a figure are measured in the same run. The other side is upstream's \
             program wherever there is one, and otherwise a fixed earlier commit of Jarnetes. A few \

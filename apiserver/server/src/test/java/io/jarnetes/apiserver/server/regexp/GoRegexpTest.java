@@ -67,13 +67,13 @@ class GoRegexpTest {
                 .hasMessageContaining("expression nests too deeply");
     }
 
-    /** Go finds it; docs/MISSING.md says so. */
+    /** Go finds it; docs/reference/missing.md says so. */
     @Test
     void neighbouringAlternativesShareTheCaseOfTheirFirstLetter() {
         assertThat(GoRegexp.compile("A.|[Aa]y").occursIn("ay")).isFalse();
     }
 
-    /** Go finds all three; docs/MISSING.md says so. */
+    /** Go finds all three; docs/reference/missing.md says so. */
     @Test
     void unicodeIsOlderThanGos() {
         assertThat(GoRegexp.compile("(?i)[r-t]в").findAll("ſᲀ SВ", 9)).containsExactly("SВ");

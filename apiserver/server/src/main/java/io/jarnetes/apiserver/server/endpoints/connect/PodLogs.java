@@ -43,7 +43,7 @@ record PodLogs(Listers listers, NodeRoutes nodes) {
     private static final Duration RESTART = Duration.ofSeconds(3);
     private static final Duration RETRY = Duration.ofMillis(100);
     private static final String ELSEWHERE =
-            " (`jarnetes node` on another machine needs --address; see docs/STREAMS.md)";
+            " (`jarnetes node` on another machine needs --address; see docs/reference/streams.md)";
     private static final String BASE64 = "base64.binary.k8s.io";
     private static final List<String> PROTOCOLS = List.of("", "binary.k8s.io", BASE64);
     private static final Map.Entry<String, String> TEXT = Map.entry("Content-Type", "text/plain");

@@ -3,7 +3,7 @@ package io.jarnetes.apiserver.server.http.memory;
 import io.jarnetes.net.server.ConnectionBudget;
 
 /**
- * The shares of the heap that clients can occupy. They are listed in docs/LIMITS.md.
+ * The shares of the heap that clients can occupy. They are listed in docs/reference/limits.md.
  *
  * @param bodies is small, because a body takes about ten times its size while it is served
  */
