@@ -52,6 +52,7 @@
     <module>hack/benchmarks</module>
     <module>testing/junit</module>
     <module>testing/examples/operator</module>
+    <module>tests/support</module>
   </modules>
 
   <profiles>
@@ -191,9 +192,8 @@
       </dependency>
       <dependency>
         <groupId>io.jarnetes</groupId>
-        <artifactId>base</artifactId>
+        <artifactId>tests-support</artifactId>
         <version>${project.version}</version>
-        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.jarnetes</groupId>

@@ -62,8 +62,7 @@
     </dependency>
     <dependency>
       <groupId>io.jarnetes</groupId>
-      <artifactId>base</artifactId>
-      <type>test-jar</type>
+      <artifactId>tests-support</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -14,8 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>io.jarnetes</groupId>
-      <artifactId>base</artifactId>
-      <type>test-jar</type>
+      <artifactId>tests-support</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -3,8 +3,8 @@ package io.jarnetes.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.log.KlogLog;
+import io.jarnetes.tests.support.Eventually;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;

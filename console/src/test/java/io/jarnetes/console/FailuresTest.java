@@ -2,8 +2,8 @@ package io.jarnetes.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
-import io.jarnetes.base.TestPorts;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,9 +5,9 @@ import static io.jarnetes.console.TestEtcd.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.etcd.client.kv.Op;
 import io.jarnetes.etcd.ctl.reader.SnapshotReader;
+import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

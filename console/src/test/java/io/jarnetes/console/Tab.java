@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.log.ConsoleLog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.console.writes.Requests;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
+import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -33,7 +33,7 @@ class ArchitectureTest {
     static final class NoTestJars implements ImportOption {
         @Override
         public boolean includes(Location location) {
-            return !location.contains("-tests.jar");
+            return !location.contains("-tests.jar") && !location.contains("/tests/support/");
         }
     }
 

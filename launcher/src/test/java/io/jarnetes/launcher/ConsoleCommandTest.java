@@ -3,8 +3,8 @@ package io.jarnetes.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.launcher.registry.ConsoleCommand;
+import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.text.Shell;
 import java.io.IOException;
 import java.net.InetAddress;

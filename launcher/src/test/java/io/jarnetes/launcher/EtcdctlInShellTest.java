@@ -2,8 +2,8 @@ package io.jarnetes.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Bundle;
-import io.jarnetes.base.TestPorts;
+import io.jarnetes.tests.support.Bundle;
+import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.jarnetes.launcher;
 
-import io.jarnetes.base.JavaCommand;
+import io.jarnetes.tests.support.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

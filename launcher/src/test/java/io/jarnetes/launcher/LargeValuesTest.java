@@ -3,13 +3,13 @@ package io.jarnetes.launcher;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.apiserver.server.storage.etcd.EtcdClientKv;
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdClientConfig;
 import io.jarnetes.etcd.server.EtcdServer;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
+import io.jarnetes.tests.support.TestPorts;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.jarnetes.launcher;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.JavaCommand;
+import io.jarnetes.tests.support.JavaCommand;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -3,7 +3,7 @@ package io.jarnetes.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.Main;
-import io.jarnetes.base.TestPorts;
+import io.jarnetes.tests.support.TestPorts;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,11 +3,11 @@ package io.jarnetes.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Invocation;
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.launcher.commands.EnvCommand;
 import io.jarnetes.launcher.commands.PkiCommand;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.tests.support.TestPorts;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.server.storage.etcd.EtcdClientKv;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdKv;
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdClientConfig;
@@ -14,6 +13,7 @@ import io.jarnetes.etcd.server.EtcdServer;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
+import io.jarnetes.tests.support.TestPorts;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package io.jarnetes.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.Invocation;
-import io.jarnetes.base.NotifySocket;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.NotifySocket;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

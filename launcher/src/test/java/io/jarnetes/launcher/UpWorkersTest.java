@@ -3,7 +3,6 @@ package io.jarnetes.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Program;
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.launcher.commands.LogsCommand;
 import io.jarnetes.launcher.commands.StatusCommand;
 import io.jarnetes.launcher.commands.StopCommand;
@@ -11,6 +10,7 @@ import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.docker.DockerWorkers;
 import io.jarnetes.launcher.docker.LoadCommand;
 import io.jarnetes.pki.JoinFiles;
+import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

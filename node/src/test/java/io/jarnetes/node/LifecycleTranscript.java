@@ -1,12 +1,12 @@
 package io.jarnetes.node;
 
-import io.jarnetes.base.Transcripts;
 import io.jarnetes.kubeclient.Command;
 import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
+import io.jarnetes.tests.support.Transcripts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

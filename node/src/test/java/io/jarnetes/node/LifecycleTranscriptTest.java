@@ -1,6 +1,6 @@
 package io.jarnetes.node;
 
-import io.jarnetes.base.Transcripts;
+import io.jarnetes.tests.support.Transcripts;
 import java.io.IOException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;

@@ -2,7 +2,6 @@ package io.jarnetes.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
@@ -13,6 +12,7 @@ import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.jarnetes.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.ApiException;
@@ -12,6 +11,7 @@ import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;

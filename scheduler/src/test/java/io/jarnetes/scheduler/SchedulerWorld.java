@@ -1,6 +1,5 @@
 package io.jarnetes.scheduler;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.FakeApiServer;
@@ -8,6 +7,7 @@ import io.jarnetes.kubeclient.FakeStore;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;

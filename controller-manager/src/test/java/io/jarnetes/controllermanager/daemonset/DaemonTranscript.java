@@ -1,6 +1,5 @@
 package io.jarnetes.controllermanager.daemonset;
 
-import io.jarnetes.base.Transcripts;
 import io.jarnetes.controllermanager.framework.FakePods;
 import io.jarnetes.controllermanager.framework.Revisions;
 import io.jarnetes.kubeclient.Command;
@@ -12,6 +11,7 @@ import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.objects.workloads.DaemonSet;
+import io.jarnetes.tests.support.Transcripts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

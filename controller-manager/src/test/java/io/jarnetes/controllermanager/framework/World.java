@@ -1,6 +1,5 @@
 package io.jarnetes.controllermanager.framework;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
@@ -15,6 +14,7 @@ import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
+import io.jarnetes.tests.support.Eventually;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

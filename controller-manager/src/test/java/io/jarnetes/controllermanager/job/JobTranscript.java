@@ -2,7 +2,6 @@ package io.jarnetes.controllermanager.job;
 
 import static io.jarnetes.kubeclient.TestObjects.merged;
 
-import io.jarnetes.base.Transcripts;
 import io.jarnetes.controllermanager.framework.FakePods;
 import io.jarnetes.kubeclient.Command;
 import io.jarnetes.kubemodel.Json;
@@ -10,6 +9,7 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.objects.workloads.Job;
+import io.jarnetes.tests.support.Transcripts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.jarnetes.controllermanager.statefulset;
 
-import io.jarnetes.base.Transcripts;
 import io.jarnetes.controllermanager.framework.FakePods;
 import io.jarnetes.controllermanager.framework.Revisions;
 import io.jarnetes.kubeclient.Command;
@@ -10,6 +9,7 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.objects.workloads.StatefulSet;
+import io.jarnetes.tests.support.Transcripts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

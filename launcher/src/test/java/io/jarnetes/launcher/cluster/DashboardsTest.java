@@ -2,13 +2,13 @@ package io.jarnetes.launcher.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.launcher.ControlPlane;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.Tools;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.health.ApiProbe;
 import io.jarnetes.launcher.health.EtcdProbe;
+import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

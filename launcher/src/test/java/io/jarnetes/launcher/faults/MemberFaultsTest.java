@@ -3,7 +3,6 @@ package io.jarnetes.launcher.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.Jar;
 import io.jarnetes.launcher.Tools;
@@ -11,6 +10,7 @@ import io.jarnetes.launcher.commands.StatusCommand;
 import io.jarnetes.launcher.commands.StopCommand;
 import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.net.client.WholeResponse;
+import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

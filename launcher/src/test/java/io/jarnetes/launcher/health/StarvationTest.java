@@ -2,8 +2,6 @@ package io.jarnetes.launcher.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.BusyCarriers;
-import io.jarnetes.base.Eventually;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Trees;
@@ -12,6 +10,8 @@ import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.net.kubeconfig.KubeConfig;
+import io.jarnetes.tests.support.BusyCarriers;
+import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

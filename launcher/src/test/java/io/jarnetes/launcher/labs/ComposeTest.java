@@ -2,8 +2,8 @@ package io.jarnetes.launcher.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.launcher.Tools;
+import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

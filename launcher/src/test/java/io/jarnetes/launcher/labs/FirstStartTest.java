@@ -2,9 +2,9 @@ package io.jarnetes.launcher.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
-import io.jarnetes.base.Sample;
 import io.jarnetes.net.client.UrlClient;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.Sample;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package io.jarnetes.launcher.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Sample;
+import io.jarnetes.tests.support.Sample;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

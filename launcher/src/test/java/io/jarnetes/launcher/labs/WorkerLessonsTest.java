@@ -2,10 +2,10 @@ package io.jarnetes.launcher.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Sample;
 import io.jarnetes.launcher.Tools;
 import io.jarnetes.launcher.workers.SharedLab;
 import io.jarnetes.launcher.workers.WorkerLab;
+import io.jarnetes.tests.support.Sample;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.jarnetes.launcher.labs;
 
-import io.jarnetes.base.TestPorts;
+import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

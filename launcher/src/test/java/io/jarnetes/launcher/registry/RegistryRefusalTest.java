@@ -2,9 +2,9 @@ package io.jarnetes.launcher.registry;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.tests.support.TestPorts;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

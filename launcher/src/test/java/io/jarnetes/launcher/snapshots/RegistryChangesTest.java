@@ -3,10 +3,10 @@ package io.jarnetes.launcher.snapshots;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.etcd.client.EtcdException;
 import io.jarnetes.etcd.client.WatchListener.Event;
 import io.jarnetes.etcd.client.kv.KeyValue;
+import io.jarnetes.tests.support.Eventually;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

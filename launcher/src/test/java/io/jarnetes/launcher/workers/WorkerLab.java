@@ -1,7 +1,7 @@
 package io.jarnetes.launcher.workers;
 
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.launcher.Tools;
+import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -3,6 +3,8 @@ package io.jarnetes.base;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.NotifySocket;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.jarnetes.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.tests.support.Eventually;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

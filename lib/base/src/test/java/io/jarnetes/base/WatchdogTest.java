@@ -2,6 +2,8 @@ package io.jarnetes.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.tests.support.BusyCarriers;
+import io.jarnetes.tests.support.Eventually;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;

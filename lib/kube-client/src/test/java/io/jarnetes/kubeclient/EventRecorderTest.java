@@ -1,9 +1,9 @@
 package io.jarnetes.kubeclient;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubemodel.Json;
+import io.jarnetes.tests.support.Eventually;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

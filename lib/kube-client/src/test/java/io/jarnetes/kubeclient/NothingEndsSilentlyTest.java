@@ -2,7 +2,6 @@ package io.jarnetes.kubeclient;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
@@ -10,6 +9,7 @@ import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubeclient.informers.Informers;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.tests.support.Eventually;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -4,7 +4,7 @@ import static io.jarnetes.kubeclient.ApiClient.MAX_IN_FLIGHT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.base.Eventually;
+import io.jarnetes.tests.support.Eventually;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.kubeclient.http.ClientLoop;
 import io.jarnetes.kubeclient.http.ClientRequest;
 import io.jarnetes.kubeclient.http.ClientResponse;
 import io.jarnetes.kubeclient.http.HttpStream;
 import io.jarnetes.kubeclient.http.Transport;
 import io.jarnetes.net.kubeconfig.KubeConfig;
+import io.jarnetes.tests.support.TestPorts;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetAddress;

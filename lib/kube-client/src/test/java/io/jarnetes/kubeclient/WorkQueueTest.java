@@ -2,7 +2,7 @@ package io.jarnetes.kubeclient;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
+import io.jarnetes.tests.support.Eventually;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;

@@ -1,6 +1,5 @@
 package io.jarnetes.scheduler.plugins;
 
-import io.jarnetes.base.Transcripts;
 import io.jarnetes.kubeclient.Command;
 import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.Json;
@@ -15,6 +14,7 @@ import io.jarnetes.scheduler.framework.PodInfo;
 import io.jarnetes.scheduler.framework.Profile;
 import io.jarnetes.scheduler.framework.Snapshot;
 import io.jarnetes.scheduler.framework.Verdict;
+import io.jarnetes.tests.support.Transcripts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

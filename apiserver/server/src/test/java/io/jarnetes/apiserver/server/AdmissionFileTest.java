@@ -3,8 +3,8 @@ package io.jarnetes.apiserver.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.tests.support.Eventually;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

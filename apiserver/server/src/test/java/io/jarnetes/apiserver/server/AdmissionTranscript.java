@@ -2,12 +2,12 @@ package io.jarnetes.apiserver.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
-import io.jarnetes.base.Transcripts;
 import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.Transcripts;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

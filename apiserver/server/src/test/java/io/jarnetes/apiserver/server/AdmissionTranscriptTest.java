@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server;
 
-import io.jarnetes.base.Transcripts;
+import io.jarnetes.tests.support.Transcripts;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;

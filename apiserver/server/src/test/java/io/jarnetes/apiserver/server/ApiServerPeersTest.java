@@ -3,9 +3,9 @@ package io.jarnetes.apiserver.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.server.options.ApiServerFlags;
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.text.pem.Pem;
 import java.net.URI;
 import java.net.http.HttpClient;

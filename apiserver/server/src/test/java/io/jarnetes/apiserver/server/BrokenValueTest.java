@@ -3,7 +3,7 @@ package io.jarnetes.apiserver.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.server.storage.FakeEtcdKv;
-import io.jarnetes.base.Eventually;
+import io.jarnetes.tests.support.Eventually;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;

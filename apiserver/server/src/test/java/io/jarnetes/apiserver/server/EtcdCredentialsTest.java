@@ -3,10 +3,10 @@ package io.jarnetes.apiserver.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
-import io.jarnetes.base.Eventually;
-import io.jarnetes.base.tls.Handshake;
-import io.jarnetes.base.tls.OpenSsl;
 import io.jarnetes.base.tls.Tls;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.Handshake;
+import io.jarnetes.tests.support.OpenSsl;
 import io.jarnetes.text.pem.Pem;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
@@ -59,11 +59,11 @@ class EtcdCredentialsTest {
                                         Duration.ofSeconds(2),
                                         Duration.ofSeconds(2),
                                         List.of())));
-        assertThat(Handshake.between(etcd, client, "localhost").client()).isEqualTo("CN=one");
+        assertThat(Handshake.between(alloc -> Tls.serverHandler(etcd, alloc), client, "localhost").client()).isEqualTo("CN=one");
         place("two");
         Eventually.until(
                 "the new certificate",
-                () -> Handshake.between(etcd, client, "localhost").client().equals("CN=two"));
+                () -> Handshake.between(alloc -> Tls.serverHandler(etcd, alloc), client, "localhost").client().equals("CN=two"));
     }
 
     private void place(String name) throws Exception {

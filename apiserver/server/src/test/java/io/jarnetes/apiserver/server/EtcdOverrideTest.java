@@ -2,7 +2,7 @@ package io.jarnetes.apiserver.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
+import io.jarnetes.tests.support.Eventually;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package io.jarnetes.apiserver.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Invocation;
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.base.log.KlogLog;
+import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.text.pem.Pem;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.apiserver.server.FakeKubelet.Call;
-import io.jarnetes.base.Eventually;
+import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.Socket;

@@ -3,11 +3,11 @@ package io.jarnetes.apiserver.server;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.pki.PkiOptions;
 import io.jarnetes.pki.Profiles;
+import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;

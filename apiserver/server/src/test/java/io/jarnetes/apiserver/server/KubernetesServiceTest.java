@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server;
 
 import io.jarnetes.apiserver.server.storage.FakeEtcdKv;
-import io.jarnetes.base.Eventually;
+import io.jarnetes.tests.support.Eventually;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

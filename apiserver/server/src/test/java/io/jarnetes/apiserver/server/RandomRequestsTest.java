@@ -3,7 +3,7 @@ package io.jarnetes.apiserver.server;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.RandomInput;
+import io.jarnetes.tests.support.RandomInput;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;

@@ -3,8 +3,8 @@ package io.jarnetes.apiserver.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.yaml.Yaml;
+import io.jarnetes.tests.support.Eventually;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.net.Socket;
 import java.nio.file.Path;

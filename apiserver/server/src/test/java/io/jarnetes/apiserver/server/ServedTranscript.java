@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server;
 
-import io.jarnetes.base.Eventually;
+import io.jarnetes.tests.support.Eventually;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayList;

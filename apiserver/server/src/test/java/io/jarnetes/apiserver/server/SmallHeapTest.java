@@ -2,8 +2,8 @@ package io.jarnetes.apiserver.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
-import io.jarnetes.base.JavaCommand;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.JavaCommand;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.net.URI;

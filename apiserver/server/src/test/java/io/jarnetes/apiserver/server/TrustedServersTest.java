@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.server.authentication.WebSocketTokens;
 import io.jarnetes.apiserver.server.webhook.LoopbackServer;
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.tls.SocketTls;
 import io.jarnetes.base.tls.Tls;
@@ -18,6 +17,7 @@ import io.jarnetes.net.client.RemoteServer;
 import io.jarnetes.net.server.ResponseWriter;
 import io.jarnetes.net.server.WebRequest;
 import io.jarnetes.net.server.WebServer;
+import io.jarnetes.tests.support.Eventually;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -3,8 +3,8 @@ package io.jarnetes.apiserver.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
-import io.jarnetes.base.TestPorts;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.server.webhook.LoopbackServer;
 import io.jarnetes.apiserver.server.webhook.LoopbackServer.Answer;
-import io.jarnetes.base.Eventually;
+import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.jarnetes.etcd.client;
 
-import io.jarnetes.base.TestPorts;
+import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.etcd.client.ClientTls;
 import io.jarnetes.etcd.client.EtcdClient;
@@ -16,6 +15,7 @@ import io.jarnetes.pki.Algorithm;
 import io.jarnetes.pki.CertificateAuthority;
 import io.jarnetes.pki.Profile;
 import io.jarnetes.pki.Profiles;
+import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.text.pem.Pem;
 import java.io.EOFException;
 import java.io.IOException;

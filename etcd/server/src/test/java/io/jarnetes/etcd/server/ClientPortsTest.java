@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdClientConfig;
 import io.jarnetes.etcd.rpc.wire.Http2;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.jarnetes.pki.CertificateAuthority;
+import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;

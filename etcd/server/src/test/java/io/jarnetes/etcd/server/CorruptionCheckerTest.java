@@ -3,7 +3,6 @@ package io.jarnetes.etcd.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.config.MemberOptions;
@@ -12,6 +11,7 @@ import io.jarnetes.etcd.server.config.MemberOptions.Feature;
 import io.jarnetes.etcd.storage.alarm.AlarmStore.Alarm;
 import io.jarnetes.etcd.storage.alarm.AlarmStore.AlarmType;
 import io.jarnetes.etcd.storage.backend.Bucket;
+import io.jarnetes.tests.support.Eventually;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

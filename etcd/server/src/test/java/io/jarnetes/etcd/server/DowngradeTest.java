@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
-import io.jarnetes.base.Eventually;
 import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.kv.Keys;
 import io.jarnetes.etcd.proto.etcdserverpb.DowngradeRequest;
@@ -15,6 +14,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.MaintenanceGrpc;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.server.member.EtcdMember;
+import io.jarnetes.tests.support.Eventually;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

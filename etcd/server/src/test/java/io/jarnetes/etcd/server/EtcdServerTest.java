@@ -4,8 +4,6 @@ import static io.jarnetes.etcd.client.EtcdClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.base.Eventually;
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.etcd.client.ClientTls;
 import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdException;
@@ -22,6 +20,8 @@ import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.membership.MemberJson;
 import io.jarnetes.etcd.storage.membership.MembershipException;
 import io.jarnetes.pki.SelfSigned;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.TestPorts;
 import io.netty.handler.ssl.SslContext;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -3,9 +3,7 @@ package io.jarnetes.etcd.server;
 import static io.jarnetes.etcd.client.EtcdClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.ServerTime;
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdClientConfig;
@@ -13,6 +11,8 @@ import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.http.V2Routes;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.TestPorts;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,8 +4,6 @@ import static io.jarnetes.etcd.client.EtcdClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.base.Eventually;
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.etcd.client.ClusterClient;
 import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdException;
@@ -20,6 +18,8 @@ import io.jarnetes.etcd.server.peer.Transport;
 import io.jarnetes.etcd.server.tasks.PeerClient;
 import io.jarnetes.etcd.server.tasks.Reconfiguration;
 import io.jarnetes.etcd.storage.membership.Member;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.TestPorts;
 import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.nio.file.Files;

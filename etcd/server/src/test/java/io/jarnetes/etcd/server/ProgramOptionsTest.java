@@ -204,7 +204,7 @@ class ProgramOptionsTest {
                                 "--log-outputs=" + log,
                                 "--log-format=console",
                                 "--enable-log-rotation"))) {
-            io.jarnetes.base.Eventually.until(
+            io.jarnetes.tests.support.Eventually.until(
                     "the member to serve clients",
                     () -> Files.readString(log).contains("\tready to serve client requests"));
         }

@@ -4,7 +4,6 @@ import static io.jarnetes.etcd.client.EtcdClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdException;
 import io.jarnetes.etcd.client.RangeParts;
@@ -12,6 +11,7 @@ import io.jarnetes.etcd.client.kv.KeyValue;
 import io.jarnetes.etcd.client.kv.Keys;
 import io.jarnetes.etcd.client.kv.RangeOptions;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
+import io.jarnetes.tests.support.Eventually;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.jarnetes.etcd.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.pki.SelfSigned;
+import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

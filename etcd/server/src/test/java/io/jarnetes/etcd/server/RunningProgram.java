@@ -1,10 +1,10 @@
 package io.jarnetes.etcd.server;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.Invocation;
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.etcd.server.program.EtcdProgram;
 import io.jarnetes.etcd.server.program.Extras;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.TestPorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,9 +2,9 @@ package io.jarnetes.etcd.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
-import io.jarnetes.base.NotifySocket;
 import io.jarnetes.etcd.server.RunningProgram.Place;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.NotifySocket;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

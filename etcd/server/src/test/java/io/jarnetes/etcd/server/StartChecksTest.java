@@ -4,7 +4,6 @@ import static io.jarnetes.etcd.client.EtcdClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.server.apply.Stores;
 import io.jarnetes.etcd.server.config.EtcdConfig;
@@ -16,6 +15,7 @@ import io.jarnetes.etcd.storage.bbolt.Options;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.membership.RaftCluster;
+import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,8 +1,6 @@
 package io.jarnetes.etcd.server;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.ServerTime;
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.log.ZapLog;
 import io.jarnetes.etcd.client.EtcdClient;
@@ -11,6 +9,8 @@ import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.server.http.V2Routes;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.TestPorts;
 import io.netty.handler.ssl.SslContext;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

@@ -2,7 +2,9 @@ package io.jarnetes.base.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.Handshake;
+import io.jarnetes.tests.support.OpenSsl;
 import io.jarnetes.text.pem.Pem;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
@@ -57,10 +59,10 @@ class CertificateKindsTest {
         SslContext serving = Tls.server(server, authority, ClientAuth.REQUIRE, "h2", "http/1.1");
         SslContext dialling = Tls.client(client, authority, "h2", "http/1.1");
         try {
-            return Handshake.between(serving, dialling, "localhost");
+            return Handshake.between(alloc -> Tls.serverHandler(serving, alloc), dialling, "localhost");
         } catch (ExecutionException e) {
             if (Tls.retryAfter(dialling, e)) {
-                return Handshake.between(serving, dialling, "localhost");
+                return Handshake.between(alloc -> Tls.serverHandler(serving, alloc), dialling, "localhost");
             }
             throw e;
         }

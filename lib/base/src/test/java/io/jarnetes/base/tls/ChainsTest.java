@@ -3,6 +3,7 @@ package io.jarnetes.base.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.tls.Chains.Purpose;
+import io.jarnetes.tests.support.OpenSsl;
 import io.jarnetes.text.pem.Pem;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;

@@ -3,6 +3,7 @@ package io.jarnetes.base.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.tests.support.OpenSsl;
 import io.jarnetes.text.pem.Pem;
 import io.jarnetes.text.pem.TlsException;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package io.jarnetes.base.tls;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.base.RandomInput;
+import io.jarnetes.tests.support.RandomInput;
 import io.jarnetes.text.pem.DerReader;
 import io.jarnetes.text.pem.Pem;
 import io.jarnetes.text.pem.TlsException;

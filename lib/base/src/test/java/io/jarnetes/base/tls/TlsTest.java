@@ -3,6 +3,8 @@ package io.jarnetes.base.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.tests.support.Handshake;
+import io.jarnetes.tests.support.OpenSsl;
 import io.jarnetes.text.pem.Pem;
 import io.jarnetes.text.pem.TlsException;
 import io.netty.handler.ssl.ClientAuth;
@@ -71,7 +73,7 @@ class TlsTest {
 
     private static String handshake(SslContext server, SslContext client, String host)
             throws Exception {
-        return Handshake.between(server, client, host).client();
+        return Handshake.between(alloc -> Tls.serverHandler(server, alloc), client, host).client();
     }
 
     @Test

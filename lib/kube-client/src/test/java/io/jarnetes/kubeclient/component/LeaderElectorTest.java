@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.AwakeClock;
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.ApiClient;
@@ -15,6 +14,7 @@ import io.jarnetes.kubeclient.ManualClock;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.StoppedException;
 import io.jarnetes.kubemodel.Json;
+import io.jarnetes.tests.support.Eventually;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.time.Instant;

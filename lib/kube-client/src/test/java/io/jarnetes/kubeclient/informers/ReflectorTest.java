@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.net.kubeconfig.KubeConfig;
+import io.jarnetes.tests.support.Eventually;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -2,7 +2,7 @@ package io.jarnetes.net.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.RandomInput;
+import io.jarnetes.tests.support.RandomInput;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;

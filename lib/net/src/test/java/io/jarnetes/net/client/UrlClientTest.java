@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.base.tls.OpenSsl;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.net.TestServers;
 import io.jarnetes.net.server.ResponseWriter;
 import io.jarnetes.net.server.WebRequest;
+import io.jarnetes.tests.support.OpenSsl;
 import io.netty.handler.ssl.ClientAuth;
 import java.io.IOException;
 import java.net.InetAddress;

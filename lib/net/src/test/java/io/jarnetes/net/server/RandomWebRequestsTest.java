@@ -2,8 +2,8 @@ package io.jarnetes.net.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.RandomInput;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.tests.support.RandomInput;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.HttpResponse;

@@ -4,7 +4,7 @@ import io.jarnetes.apiserver.server.cel.types.DeclaredType;
 import io.jarnetes.apiserver.server.cel.values.JsonValues;
 import io.jarnetes.apiserver.server.cel.values.Text;
 import io.jarnetes.apiserver.server.cel.values.Types;
-import io.jarnetes.base.Transcripts;
+import io.jarnetes.tests.support.Transcripts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.comparison;
 
-import io.jarnetes.base.Eventually;
+import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;

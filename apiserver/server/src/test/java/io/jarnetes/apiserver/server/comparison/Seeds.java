@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.comparison;
 
-import io.jarnetes.base.Sample;
+import io.jarnetes.tests.support.Sample;
 import java.util.List;
 import java.util.stream.LongStream;
 

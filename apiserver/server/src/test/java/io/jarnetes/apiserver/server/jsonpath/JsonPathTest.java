@@ -3,7 +3,7 @@ package io.jarnetes.apiserver.server.jsonpath;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.base.RandomInput;
+import io.jarnetes.tests.support.RandomInput;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

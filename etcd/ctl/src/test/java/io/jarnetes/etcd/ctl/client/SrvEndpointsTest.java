@@ -2,8 +2,9 @@ package io.jarnetes.etcd.ctl.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.DnsServer;
-import io.jarnetes.base.DnsServer.Target;
+import io.jarnetes.base.SrvRecords;
+import io.jarnetes.tests.support.DnsServer;
+import io.jarnetes.tests.support.DnsServer.Target;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -18,7 +19,7 @@ class SrvEndpointsTest {
     private List<String> find(boolean insecure) throws IOException {
         try (DnsServer dns = new DnsServer("_etcd-client", List.of(new Target("a.test", 2379)))) {
             return new SrvEndpoints("example.com", "", insecure)
-                    .find(dns.records(), new PrintStream(said, true, StandardCharsets.UTF_8));
+                    .find(new SrvRecords(dns.provider()), new PrintStream(said, true, StandardCharsets.UTF_8));
         }
     }
 

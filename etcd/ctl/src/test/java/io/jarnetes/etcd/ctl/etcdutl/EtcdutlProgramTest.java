@@ -3,7 +3,6 @@ package io.jarnetes.etcd.ctl.etcdutl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.backend.BackendOptions;
@@ -17,6 +16,7 @@ import io.jarnetes.etcd.storage.mvcc.kv.KeyRange;
 import io.jarnetes.etcd.storage.wal.Wal;
 import io.jarnetes.etcd.storage.wal.WalContents;
 import io.jarnetes.etcd.storage.wal.WalSnapshot;
+import io.jarnetes.tests.support.Eventually;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

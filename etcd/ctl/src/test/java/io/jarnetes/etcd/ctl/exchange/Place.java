@@ -1,6 +1,6 @@
 package io.jarnetes.etcd.ctl.exchange;
 
-import io.jarnetes.base.TestPorts;
+import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

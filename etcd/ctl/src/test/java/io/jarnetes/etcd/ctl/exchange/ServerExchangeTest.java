@@ -2,8 +2,8 @@ package io.jarnetes.etcd.ctl.exchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Sample;
-import io.jarnetes.base.TestPorts;
+import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.TestPorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

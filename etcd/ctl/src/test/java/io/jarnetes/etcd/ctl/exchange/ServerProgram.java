@@ -1,7 +1,7 @@
 package io.jarnetes.etcd.ctl.exchange;
 
-import io.jarnetes.base.JavaCommand;
 import io.jarnetes.etcd.server.program.Extras;
+import io.jarnetes.tests.support.JavaCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,12 +2,12 @@ package io.jarnetes.etcd.ctl.transcript;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.ctl.exchange.Ctl;
 import io.jarnetes.etcd.ctl.exchange.Hand;
 import io.jarnetes.etcd.ctl.exchange.Place;
 import io.jarnetes.etcd.ctl.exchange.Server;
 import io.jarnetes.etcd.ctl.exchange.ServerProgram;
+import io.jarnetes.tests.support.Sample;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

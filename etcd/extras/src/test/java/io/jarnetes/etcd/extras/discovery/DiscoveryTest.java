@@ -2,9 +2,9 @@ package io.jarnetes.etcd.extras.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.etcd.extras.EtcdExtras;
 import io.jarnetes.etcd.server.RunningProgram;
+import io.jarnetes.tests.support.Eventually;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -3,8 +3,9 @@ package io.jarnetes.etcd.extras.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.base.DnsServer;
+import io.jarnetes.base.SrvRecords;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.tests.support.DnsServer;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -32,7 +33,7 @@ class SrvDiscoveryTest {
     }
 
     private SrvDiscovery discovery() {
-        return new SrvDiscovery(dns.records(), Log.none());
+        return new SrvDiscovery(new SrvRecords(dns.provider()), Log.none());
     }
 
     @Test

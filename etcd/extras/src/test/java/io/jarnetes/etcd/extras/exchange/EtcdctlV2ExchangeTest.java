@@ -2,7 +2,6 @@ package io.jarnetes.etcd.extras.exchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
 import io.jarnetes.etcd.ctl.exchange.Ctl;
 import io.jarnetes.etcd.ctl.exchange.Place;
@@ -13,6 +12,7 @@ import io.jarnetes.etcd.ctl.transcript.EtcdctlTranscriptTest;
 import io.jarnetes.etcd.ctl.transcript.Play;
 import io.jarnetes.etcd.extras.EtcdExtras;
 import io.jarnetes.etcd.extras.EtcdctlV2;
+import io.jarnetes.tests.support.Sample;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

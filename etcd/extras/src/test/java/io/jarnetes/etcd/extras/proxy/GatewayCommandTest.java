@@ -2,10 +2,10 @@ package io.jarnetes.etcd.extras.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.Invocation;
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.TestPorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
-import io.jarnetes.base.Eventually;
 import io.jarnetes.etcd.proto.etcdserverpb.ClusterGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseGrantRequest;
@@ -17,6 +16,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.MaintenanceGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.MemberListRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.SnapshotRequest;
 import io.jarnetes.etcd.rpc.wire.Http2;
+import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;

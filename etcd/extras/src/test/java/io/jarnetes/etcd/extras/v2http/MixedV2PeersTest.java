@@ -2,7 +2,6 @@ package io.jarnetes.etcd.extras.v2http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.etcd.extras.EtcdExtras;
 import io.jarnetes.etcd.server.mixed.Seeds;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
@@ -10,6 +9,7 @@ import io.jarnetes.etcd.server.mixed.cluster.Implementation;
 import io.jarnetes.etcd.server.mixed.cluster.Node;
 import io.jarnetes.etcd.server.mixed.cluster.Settings;
 import io.jarnetes.etcd.server.mixed.cluster.Upstream;
+import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Metadata;
 import io.grpc.Status;
-import io.jarnetes.base.Eventually;
 import io.jarnetes.etcd.server.grpc.EchoServer.Manual;
+import io.jarnetes.tests.support.Eventually;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import java.time.Duration;
 import java.util.ArrayList;

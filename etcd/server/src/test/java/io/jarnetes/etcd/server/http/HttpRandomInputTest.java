@@ -4,8 +4,8 @@ import static io.jarnetes.etcd.server.http.EmbeddedSite.frame;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.RandomInput;
 import io.jarnetes.etcd.server.gateway.Dialect;
+import io.jarnetes.tests.support.RandomInput;
 import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.jarnetes.base.Eventually;
 import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
 import io.jarnetes.etcd.raft.message.Entry;
@@ -15,6 +14,7 @@ import io.jarnetes.etcd.server.TestCluster;
 import io.jarnetes.etcd.server.apply.ApplyResult;
 import io.jarnetes.etcd.server.peer.ReceiveBufferFullException;
 import io.jarnetes.etcd.server.peer.ReceiveBuffers;
+import io.jarnetes.tests.support.Eventually;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,6 @@ package io.jarnetes.etcd.server.member;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.raft.Config;
@@ -23,6 +22,7 @@ import io.jarnetes.etcd.server.driver.DurableLog;
 import io.jarnetes.etcd.server.driver.RaftDriver;
 import io.jarnetes.etcd.server.driver.RaftRounds;
 import io.jarnetes.etcd.server.driver.ReadIndexer;
+import io.jarnetes.tests.support.Eventually;
 import io.netty.channel.DefaultEventLoop;
 import java.util.List;
 import java.util.Random;

@@ -3,9 +3,7 @@ package io.jarnetes.etcd.server.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.Invocation;
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.server.EtcdServer;
 import io.jarnetes.etcd.server.TestCluster;
@@ -13,6 +11,8 @@ import io.jarnetes.etcd.server.apply.ServerException;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.jarnetes.etcd.server.program.EtcdProgram;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.TestPorts;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;

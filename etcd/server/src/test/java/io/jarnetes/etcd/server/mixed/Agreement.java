@@ -2,7 +2,6 @@ package io.jarnetes.etcd.server.mixed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.etcd.proto.etcdserverpb.AlarmRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthRoleGetRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthRoleListRequest;
@@ -14,6 +13,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.MemberListRequest;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
 import io.jarnetes.etcd.server.mixed.cluster.Endpoint;
 import io.jarnetes.etcd.server.mixed.cluster.Node;
+import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -1,11 +1,11 @@
 package io.jarnetes.etcd.server.mixed;
 
-import io.jarnetes.base.Transcripts;
 import io.jarnetes.etcd.server.api.ApiTranscript;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
 import io.jarnetes.etcd.server.mixed.cluster.Implementation;
 import io.jarnetes.etcd.server.mixed.cluster.Settings;
 import io.jarnetes.etcd.server.mixed.cluster.Upstream;
+import io.jarnetes.tests.support.Transcripts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -3,7 +3,6 @@ package io.jarnetes.etcd.server.mixed;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.jarnetes.base.Eventually;
 import io.jarnetes.etcd.proto.authpb.Permission;
 import io.jarnetes.etcd.proto.authpb.UserAddOptions;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthDisableRequest;
@@ -20,6 +19,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.AuthUserListRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthUserRevokeRoleRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthenticateRequest;
 import io.jarnetes.etcd.server.mixed.cluster.Endpoint;
+import io.jarnetes.tests.support.Eventually;
 import java.util.List;
 import java.util.Random;
 

@@ -2,15 +2,15 @@ package io.jarnetes.etcd.server.mixed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
-import io.jarnetes.base.TestPorts;
-import io.jarnetes.base.tls.OpenSsl;
 import io.jarnetes.etcd.server.mixed.cluster.Etcdctl;
 import io.jarnetes.etcd.server.mixed.cluster.JavaMember;
 import io.jarnetes.etcd.server.mixed.cluster.Running;
 import io.jarnetes.etcd.server.mixed.cluster.Upstream;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.jarnetes.etcd.server.program.EtcdProgram;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.OpenSsl;
+import io.jarnetes.tests.support.TestPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;

@@ -2,12 +2,12 @@ package io.jarnetes.etcd.server.mixed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
 import io.jarnetes.etcd.server.mixed.cluster.Implementation;
 import io.jarnetes.etcd.server.mixed.cluster.Node;
 import io.jarnetes.etcd.server.mixed.cluster.Settings;
 import io.jarnetes.etcd.server.mixed.cluster.Upstream;
+import io.jarnetes.tests.support.Eventually;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

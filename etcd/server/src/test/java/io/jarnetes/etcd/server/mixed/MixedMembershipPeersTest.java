@@ -2,7 +2,6 @@ package io.jarnetes.etcd.server.mixed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.proto.etcdserverpb.Member;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
 import io.jarnetes.etcd.server.mixed.cluster.Implementation;
@@ -10,6 +9,7 @@ import io.jarnetes.etcd.server.mixed.cluster.Node;
 import io.jarnetes.etcd.server.mixed.cluster.PeerTls;
 import io.jarnetes.etcd.server.mixed.cluster.Settings;
 import io.jarnetes.etcd.server.mixed.cluster.Upstream;
+import io.jarnetes.tests.support.Sample;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

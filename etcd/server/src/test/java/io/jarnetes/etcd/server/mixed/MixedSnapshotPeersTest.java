@@ -3,8 +3,6 @@ package io.jarnetes.etcd.server.mixed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.jarnetes.base.Eventually;
-import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
 import io.jarnetes.etcd.server.mixed.cluster.Endpoint;
@@ -13,6 +11,8 @@ import io.jarnetes.etcd.server.mixed.cluster.Node;
 import io.jarnetes.etcd.server.mixed.cluster.PeerTls;
 import io.jarnetes.etcd.server.mixed.cluster.Settings;
 import io.jarnetes.etcd.server.mixed.cluster.Upstream;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package io.jarnetes.etcd.server.mixed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
 import io.jarnetes.etcd.server.mixed.cluster.Implementation;
 import io.jarnetes.etcd.server.mixed.cluster.Settings;
 import io.jarnetes.etcd.server.mixed.cluster.Upstream;
+import io.jarnetes.tests.support.Sample;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

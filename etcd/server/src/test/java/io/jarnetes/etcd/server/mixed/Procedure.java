@@ -1,13 +1,13 @@
 package io.jarnetes.etcd.server.mixed;
 
 import com.google.protobuf.ByteString;
-import io.jarnetes.base.Eventually;
-import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
 import io.jarnetes.etcd.server.mixed.cluster.Endpoint;
 import io.jarnetes.etcd.server.mixed.cluster.Node;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.Sample;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

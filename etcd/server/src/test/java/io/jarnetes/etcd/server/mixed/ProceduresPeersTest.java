@@ -4,8 +4,6 @@ import static io.jarnetes.etcd.server.mixed.cluster.Implementation.GO;
 import static io.jarnetes.etcd.server.mixed.cluster.Implementation.JAVA;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
-import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.server.TestPki;
 import io.jarnetes.etcd.server.mixed.cluster.Cluster;
 import io.jarnetes.etcd.server.mixed.cluster.Etcdctl;
@@ -15,6 +13,8 @@ import io.jarnetes.etcd.server.mixed.cluster.PeerTls;
 import io.jarnetes.etcd.server.mixed.cluster.Settings;
 import io.jarnetes.etcd.server.mixed.cluster.Upstream;
 import io.jarnetes.pki.CertificateAuthority;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.Sample;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

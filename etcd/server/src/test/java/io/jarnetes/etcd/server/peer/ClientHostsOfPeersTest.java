@@ -2,12 +2,12 @@ package io.jarnetes.etcd.server.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.etcd.raft.message.Entry;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
 import io.jarnetes.etcd.server.net.PeerLoops;
 import io.jarnetes.etcd.server.tls.ClientHosts;
 import io.jarnetes.etcd.server.tls.HostResolver;
+import io.jarnetes.tests.support.Eventually;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;

@@ -2,7 +2,6 @@ package io.jarnetes.etcd.server.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.raft.message.Message;
@@ -10,6 +9,7 @@ import io.jarnetes.etcd.raft.message.MessageType;
 import io.jarnetes.etcd.server.net.PeerLoops;
 import io.jarnetes.etcd.server.peer.protocol.PeerConfig;
 import io.jarnetes.etcd.server.peer.protocol.StreamType;
+import io.jarnetes.tests.support.Eventually;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.embedded.EmbeddedChannel;

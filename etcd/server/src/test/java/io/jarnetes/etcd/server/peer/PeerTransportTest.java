@@ -3,10 +3,10 @@ package io.jarnetes.etcd.server.peer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.etcd.raft.message.Entry;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
 import io.jarnetes.etcd.server.net.PeerLoops;
+import io.jarnetes.tests.support.Eventually;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.nio.NioIoHandler;

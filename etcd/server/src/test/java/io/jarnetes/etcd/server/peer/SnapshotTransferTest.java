@@ -2,9 +2,7 @@ package io.jarnetes.etcd.server.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.Supervisor;
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.etcd.raft.message.ConfState;
 import io.jarnetes.etcd.raft.message.Message;
 import io.jarnetes.etcd.raft.message.MessageType;
@@ -12,6 +10,8 @@ import io.jarnetes.etcd.raft.message.Snapshot;
 import io.jarnetes.etcd.raft.message.SnapshotMetadata;
 import io.jarnetes.etcd.server.net.PeerLoops;
 import io.jarnetes.etcd.server.peer.protocol.PeerConfig;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.TestPorts;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;

@@ -1,7 +1,5 @@
 package io.jarnetes.etcd.server.peer;
 
-import io.jarnetes.base.Eventually;
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.etcd.raft.StateType;
 import io.jarnetes.etcd.server.tls.ClientHosts;
@@ -9,6 +7,8 @@ import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.pki.Algorithm;
 import io.jarnetes.pki.CertificateAuthority;
 import io.jarnetes.pki.Profile;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.TestPorts;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package io.jarnetes.etcd.server.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.server.simulation.checks.Happening;
+import io.jarnetes.tests.support.Sample;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;

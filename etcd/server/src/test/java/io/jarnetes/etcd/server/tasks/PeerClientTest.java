@@ -3,10 +3,10 @@ package io.jarnetes.etcd.server.tasks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
 import io.jarnetes.etcd.storage.membership.Member;
+import io.jarnetes.tests.support.TestPorts;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;

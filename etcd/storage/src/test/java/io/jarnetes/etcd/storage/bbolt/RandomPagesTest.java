@@ -2,13 +2,13 @@ package io.jarnetes.etcd.storage.bbolt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Mutator;
-import io.jarnetes.base.RandomInput;
 import io.jarnetes.etcd.storage.disk.CorruptFileException;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.disk.DiskFile;
 import io.jarnetes.etcd.storage.disk.OpenMode;
 import io.jarnetes.etcd.storage.disk.SimulatedDisk;
+import io.jarnetes.tests.support.Mutator;
+import io.jarnetes.tests.support.RandomInput;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.jarnetes.etcd.storage.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.storage.bbolt.Seeds;
+import io.jarnetes.tests.support.Sample;
 import java.util.EnumSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;

@@ -2,10 +2,10 @@ package io.jarnetes.etcd.storage.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Sample;
 import io.jarnetes.etcd.storage.bbolt.Db;
 import io.jarnetes.etcd.storage.bbolt.Options;
 import io.jarnetes.etcd.storage.disk.Disk;
+import io.jarnetes.tests.support.Sample;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

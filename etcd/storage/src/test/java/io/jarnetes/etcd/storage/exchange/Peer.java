@@ -1,7 +1,7 @@
 package io.jarnetes.etcd.storage.exchange;
 
-import io.jarnetes.base.Eventually;
-import io.jarnetes.base.TestPorts;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,6 +1,6 @@
 package io.jarnetes.etcd.storage.exchange;
 
-import io.jarnetes.base.TestPorts;
+import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

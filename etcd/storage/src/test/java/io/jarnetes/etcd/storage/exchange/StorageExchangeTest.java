@@ -3,7 +3,6 @@ package io.jarnetes.etcd.storage.exchange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.base.Eventually;
 import io.jarnetes.etcd.raft.message.Entry;
 import io.jarnetes.etcd.raft.message.Snapshot;
 import io.jarnetes.etcd.storage.bbolt.Db;
@@ -15,6 +14,7 @@ import io.jarnetes.etcd.storage.wal.Wal;
 import io.jarnetes.etcd.storage.wal.WalContents;
 import io.jarnetes.etcd.storage.wal.WalOptions;
 import io.jarnetes.etcd.storage.wal.WalSnapshot;
+import io.jarnetes.tests.support.Eventually;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;

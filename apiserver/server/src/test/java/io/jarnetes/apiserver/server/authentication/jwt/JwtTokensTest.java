@@ -195,7 +195,7 @@ class JwtTokensTest {
             assertThat(issuer.fetches()).isEqualTo(1);
             issuer.changeKey("2");
             String token = issuer.token(claims);
-            io.jarnetes.base.Eventually.until(
+            io.jarnetes.tests.support.Eventually.until(
                     "the new key", () -> ask(tokens, token).startsWith("o:ann"));
             assertThat(issuer.fetches()).isEqualTo(2);
         }

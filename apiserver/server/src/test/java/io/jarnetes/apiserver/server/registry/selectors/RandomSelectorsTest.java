@@ -2,9 +2,9 @@ package io.jarnetes.apiserver.server.registry.selectors;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.base.RandomInput;
 import io.jarnetes.kubemodel.syntax.LabelSelectorParser;
 import io.jarnetes.kubemodel.syntax.SelectorException;
+import io.jarnetes.tests.support.RandomInput;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
-import io.jarnetes.base.Eventually;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.tests.support.Eventually;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

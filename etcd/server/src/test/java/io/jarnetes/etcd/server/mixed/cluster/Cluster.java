@@ -1,12 +1,12 @@
 package io.jarnetes.etcd.server.mixed.cluster;
 
-import io.jarnetes.base.Eventually;
-import io.jarnetes.base.TestPorts;
 import io.jarnetes.etcd.proto.etcdserverpb.Member;
 import io.jarnetes.etcd.proto.etcdserverpb.MemberListRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.StatusResponse;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.jarnetes.etcd.server.program.EtcdProgram;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.jarnetes.etcd.server.mixed.cluster;
 
 import io.jarnetes.base.Invocation;
-import io.jarnetes.base.JavaCommand;
 import io.jarnetes.etcd.server.EtcdMain;
 import io.jarnetes.etcd.server.program.EtcdProgram;
+import io.jarnetes.tests.support.JavaCommand;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package io.jarnetes.etcd.server.mixed.cluster;
 
-import io.jarnetes.base.tls.OpenSsl;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.pki.PkiOptions;
 import io.jarnetes.pki.Profiles;
+import io.jarnetes.tests.support.OpenSsl;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -1,4 +1,4 @@
-package io.jarnetes.base;
+package io.jarnetes.tests.support;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;

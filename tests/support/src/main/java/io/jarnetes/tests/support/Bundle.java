@@ -1,4 +1,4 @@
-package io.jarnetes.base;
+package io.jarnetes.tests.support;
 
 import java.nio.file.Path;
 import java.util.Optional;

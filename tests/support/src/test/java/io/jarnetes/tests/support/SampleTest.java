@@ -1,4 +1,4 @@
-package io.jarnetes.base;
+package io.jarnetes.tests.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.jarnetes.base;
+package io.jarnetes.tests.support;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,8 +1,10 @@
-package io.jarnetes.base.tls;
+package io.jarnetes.tests.support;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
@@ -17,6 +19,7 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
 
 /**
@@ -27,7 +30,8 @@ import javax.net.ssl.SSLEngine;
  */
 public record Handshake(String client, Class<? extends SSLEngine> serverEngine) {
 
-    public static Handshake between(SslContext server, SslContext client, String host)
+    public static Handshake between(
+            Function<ByteBufAllocator, ChannelHandler> server, SslContext client, String host)
             throws Exception {
         CompletableFuture<Handshake> seen = new CompletableFuture<>();
         EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
@@ -40,8 +44,7 @@ public record Handshake(String client, Class<? extends SSLEngine> serverEngine) 
                                     initializer(channel ->
                                             channel.pipeline()
                                                     .addLast(
-                                                            Tls.serverHandler(
-                                                                    server, channel.alloc()),
+                                                            server.apply(channel.alloc()),
                                                             new Witness(seen))))
                             .bind("127.0.0.1", 0)
                             .sync()

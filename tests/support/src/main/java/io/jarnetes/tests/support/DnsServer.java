@@ -1,4 +1,4 @@
-package io.jarnetes.base;
+package io.jarnetes.tests.support;
 
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -41,11 +41,8 @@ public final class DnsServer implements AutoCloseable {
                 });
     }
 
-    public SrvRecords records() {
-        return new SrvRecords(provider());
-    }
-
-    String provider() {
+    /** The URL by which JNDI finds this server. */
+    public String provider() {
         return "dns://127.0.0.1:" + socket.getLocalPort();
     }
 

@@ -1,4 +1,4 @@
-package io.jarnetes.base;
+package io.jarnetes.tests.support;
 
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.CompletableFuture;
@@ -11,7 +11,7 @@ import jdk.management.VirtualThreadSchedulerMXBean;
  */
 public final class BusyCarriers implements AutoCloseable {
 
-    /** {@link Carriers} adds none beyond this number. */
+    /** {@code base.Carriers} adds none beyond this number. */
     private static final int ALL = 256;
 
     private final VirtualThreadSchedulerMXBean scheduler =
@@ -34,7 +34,7 @@ public final class BusyCarriers implements AutoCloseable {
     }
 
     /** Waits below a native frame, where a virtual thread can't leave its carrier. */
-    static void hold(Runnable whenHeld, CompletableFuture<Void> until) {
+    public static void hold(Runnable whenHeld, CompletableFuture<Void> until) {
         StackWalker.getInstance()
                 .walk(frames -> {
                     whenHeld.run();

@@ -1,4 +1,4 @@
-package io.jarnetes.base;
+package io.jarnetes.tests.support;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -1,4 +1,4 @@
-package io.jarnetes.base;
+package io.jarnetes.tests.support;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Ports for servers that stop and start again. Nobody else may take such a port while its server is
- * stopped. So they lie below those that the system gives to connections and above those of {@link
+ * stopped. So they lie below those that the system gives to connections and above those of {@code
  * FreePorts}, and each JVM has a range of its own, from which it takes the ports in turn.
  */
 public final class TestPorts {
