@@ -42,6 +42,9 @@
     <module>pki</module>
     <module>lib/kube-model</module>
     <module>apiserver/schema</module>
+    <module>apiserver/formats</module>
+    <module>apiserver/json</module>
+    <module>apiserver/cel</module>
     <module>apiserver/server</module>
     <module>lib/kube-client</module>
     <module>controller-manager</module>
@@ -121,6 +124,7 @@
     <netty.version>4.2.18.Final</netty.version>
     <nimbus.version>10.10</nimbus.version>
     <protobuf.version>4.36.2</protobuf.version>
+    <re2j.version>1.8</re2j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.6</snakeyaml.version>
     <tcnative.version>2.0.84.Final</tcnative.version>
@@ -277,6 +281,21 @@
       </dependency>
       <dependency>
         <groupId>io.jarnetes</groupId>
+        <artifactId>apiserver-formats</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
+        <artifactId>apiserver-json</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
+        <artifactId>apiserver-cel</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
         <artifactId>apiserver-server</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -371,6 +390,11 @@
         <groupId>dev.cel</groupId>
         <artifactId>cel</artifactId>
         <version>${cel.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.re2j</groupId>
+        <artifactId>re2j</artifactId>
+        <version>${re2j.version}</version>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>

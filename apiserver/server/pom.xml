@@ -17,10 +17,6 @@
       <artifactId>dagger</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.cel</groupId>
-      <artifactId>cel</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.jarnetes</groupId>
       <artifactId>base</artifactId>
     </dependency>
@@ -35,6 +31,18 @@
     <dependency>
       <groupId>io.jarnetes</groupId>
       <artifactId>apiserver-schema</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
+      <artifactId>apiserver-formats</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
+      <artifactId>apiserver-json</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
+      <artifactId>apiserver-cel</artifactId>
     </dependency>
     <dependency>
       <groupId>io.jarnetes</groupId>

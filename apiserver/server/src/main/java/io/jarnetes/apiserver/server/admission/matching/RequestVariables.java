@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.admission.matching;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
 import io.jarnetes.apiserver.server.cel.functions.AuthorizerFunctions;
+import io.jarnetes.apiserver.server.cel.functions.Permissions;
 import io.jarnetes.apiserver.server.cel.program.Variables;
 import io.jarnetes.apiserver.server.cel.values.JsonValues;
 import io.jarnetes.apiserver.server.cel.values.LazyObject;
@@ -49,8 +50,7 @@ public final class RequestVariables implements Variables {
             case RequestTypes.NAMESPACE -> JsonValues.of(namespace);
             case RequestTypes.PARAMS -> params == null ? Null.NULL : JsonValues.of(params);
             case RequestTypes.VARIABLES -> variables;
-            case RequestTypes.AUTHORIZER ->
-                    AuthorizerFunctions.authorizer(request.attributes().user(), authorizer);
+            case RequestTypes.AUTHORIZER -> AuthorizerFunctions.authorizer(permissions());
             case RequestTypes.REQUEST_RESOURCE -> requestResource(request.attributes());
             default -> null;
         };
@@ -67,12 +67,18 @@ public final class RequestVariables implements Variables {
 
     private Object requestResource(AdmissionAttributes attributes) {
         return AuthorizerFunctions.requestResource(
-                attributes.user(),
-                authorizer,
-                attributes.group(),
-                attributes.resource(),
-                attributes.subresource(),
-                attributes.namespace(),
-                attributes.name());
+                permissions(),
+                new Permissions.Resource(
+                        attributes.group(),
+                        attributes.resource(),
+                        attributes.subresource(),
+                        attributes.namespace(),
+                        attributes.name(),
+                        "",
+                        ""));
+    }
+
+    private Permissions permissions() {
+        return new UserPermissions(request.attributes().user(), authorizer);
     }
 }

@@ -4,14 +4,10 @@ import static io.jarnetes.apiserver.server.cel.functions.Library.BOOL;
 import static io.jarnetes.apiserver.server.cel.functions.Library.STRING;
 
 import dev.cel.common.types.CelType;
-import io.jarnetes.apiserver.server.authentication.UserInfo;
-import io.jarnetes.apiserver.server.authorization.Attributes;
-import io.jarnetes.apiserver.server.authorization.Authorizer;
-import io.jarnetes.apiserver.server.authorization.Decision;
+import io.jarnetes.apiserver.server.cel.functions.Permissions.Resource;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import io.jarnetes.apiserver.server.cel.values.Opaque;
 import io.jarnetes.kubemodel.syntax.NameRules;
-import java.util.List;
 
 /** Checks what the user of a request may do: {@code authorizer.group('').resource('pods')...}. */
 public final class AuthorizerFunctions {
@@ -28,7 +24,7 @@ public final class AuthorizerFunctions {
     private static final CelType GROUP_TYPE = Library.opaque(GROUP_CHECK);
     private static final CelType DECISION_TYPE = Library.opaque(DECISION);
 
-    private record User(UserInfo user, Authorizer authorizer) implements Opaque {
+    private record User(Permissions permissions) implements Opaque {
         @Override
         public String typeName() {
             return AUTHORIZER;
@@ -49,23 +45,14 @@ public final class AuthorizerFunctions {
         }
     }
 
-    private record ResourceCheck(
-            User user,
-            String group,
-            String resource,
-            String subresource,
-            String namespace,
-            String name,
-            String fieldSelector,
-            String labelSelector)
-            implements Opaque {
+    private record ResourceCheck(User user, Resource resource) implements Opaque {
         @Override
         public String typeName() {
             return RESOURCE_CHECK;
         }
     }
 
-    private record Answer(Decision decision) implements Opaque {
+    private record Answer(Permissions.Result result) implements Opaque {
         @Override
         public String typeName() {
             return DECISION;
@@ -75,21 +62,13 @@ public final class AuthorizerFunctions {
     private AuthorizerFunctions() {}
 
     /** The variable {@code authorizer}. */
-    public static Object authorizer(UserInfo user, Authorizer authorizer) {
-        return new User(user, authorizer);
+    public static Object authorizer(Permissions permissions) {
+        return new User(permissions);
     }
 
     /** The variable {@code authorizer.requestResource}: a check for the resource of the request. */
-    public static Object requestResource(
-            UserInfo user,
-            Authorizer authorizer,
-            String group,
-            String resource,
-            String subresource,
-            String namespace,
-            String name) {
-        return new ResourceCheck(
-                new User(user, authorizer), group, resource, subresource, namespace, name, "", "");
+    public static Object requestResource(Permissions permissions, Resource resource) {
+        return new ResourceCheck(new User(permissions), resource);
     }
 
     static void addTo(Library library) {
@@ -164,25 +143,25 @@ public final class AuthorizerFunctions {
                         "allowed",
                         "decision_allowed",
                         BOOL,
-                        a -> ((Answer) a[0]).decision().allowed(),
+                        a -> ((Answer) a[0]).result().allowed(),
                         DECISION_TYPE)
                 .member(
                         "reason",
                         "decision_reason",
                         STRING,
-                        a -> ((Answer) a[0]).decision().reason(),
+                        a -> ((Answer) a[0]).result().reason(),
                         DECISION_TYPE)
                 .member(
                         "errored",
                         "decision_errored",
                         BOOL,
-                        a -> ((Answer) a[0]).decision().failed(),
+                        a -> !((Answer) a[0]).result().error().isEmpty(),
                         DECISION_TYPE)
                 .member(
                         "error",
                         "decision_error",
                         STRING,
-                        a -> ((Answer) a[0]).decision().error(),
+                        a -> ((Answer) a[0]).result().error(),
                         DECISION_TYPE);
     }
 
@@ -201,54 +180,33 @@ public final class AuthorizerFunctions {
         if (!NameRules.dns1123Label(namespace).isEmpty()) {
             throw new EvaluationException("Invalid service account namespace");
         }
-        UserInfo account =
-                new UserInfo(
-                        UserInfo.serviceAccountName(namespace, name),
-                        List.of(
-                                UserInfo.GROUP_SERVICE_ACCOUNTS,
-                                UserInfo.GROUP_SERVICE_ACCOUNTS + ":" + namespace));
-        return new User(account, asked.authorizer());
+        return new User(asked.permissions().ofServiceAccount(namespace, name));
     }
 
     private static ResourceCheck resource(GroupCheck check, String resource) {
-        return new ResourceCheck(check.user(), check.group(), resource, "", "", "", "", "");
+        return new ResourceCheck(
+                check.user(), new Resource(check.group(), resource, "", "", "", "", ""));
     }
 
     private static ResourceCheck with(ResourceCheck check, String part, String value) {
+        Resource old = check.resource();
         return new ResourceCheck(
                 check.user(),
-                check.group(),
-                check.resource(),
-                part.equals("subresource") ? value : check.subresource(),
-                part.equals("namespace") ? value : check.namespace(),
-                part.equals("name") ? value : check.name(),
-                part.equals("fieldSelector") ? value : check.fieldSelector(),
-                part.equals("labelSelector") ? value : check.labelSelector());
+                new Resource(
+                        old.group(),
+                        old.resource(),
+                        part.equals("subresource") ? value : old.subresource(),
+                        part.equals("namespace") ? value : old.namespace(),
+                        part.equals("name") ? value : old.name(),
+                        part.equals("fieldSelector") ? value : old.fieldSelector(),
+                        part.equals("labelSelector") ? value : old.labelSelector()));
     }
 
     private static Answer ask(PathCheck check, String verb) {
-        User user = check.user();
-        return new Answer(
-                user.authorizer().authorize(Attributes.path(user.user(), verb, check.path())));
+        return new Answer(check.user().permissions().checkPath(verb, check.path()));
     }
 
     private static Answer ask(ResourceCheck check, String verb) {
-        User user = check.user();
-        return new Answer(
-                user.authorizer()
-                        .authorize(
-                                new Attributes(
-                                        user.user(),
-                                        verb,
-                                        check.namespace(),
-                                        check.group(),
-                                        "*",
-                                        check.resource(),
-                                        check.subresource(),
-                                        check.name(),
-                                        true,
-                                        "",
-                                        check.fieldSelector(),
-                                        check.labelSelector())));
+        return new Answer(check.user().permissions().check(verb, check.resource()));
     }
 }
