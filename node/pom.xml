@@ -31,5 +31,10 @@
       <artifactId>tests-support</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
+      <artifactId>pki</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -22,10 +22,6 @@
     </dependency>
     <dependency>
       <groupId>io.jarnetes</groupId>
-      <artifactId>pki</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.jarnetes</groupId>
       <artifactId>net</artifactId>
     </dependency>
     <dependency>
@@ -35,6 +31,11 @@
     <dependency>
       <groupId>io.jarnetes</groupId>
       <artifactId>tests-support</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

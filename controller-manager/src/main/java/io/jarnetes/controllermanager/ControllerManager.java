@@ -20,6 +20,7 @@ import io.jarnetes.kubeclient.component.ServingConfig;
 import io.jarnetes.kubeclient.component.ServingEndpoint;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubeclient.informers.Informers;
+import io.jarnetes.pki.SelfSigned;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -87,7 +88,8 @@ public final class ControllerManager implements AutoCloseable {
             this.serving =
                     server == null
                             ? null
-                            : ServingEndpoint.start(server, client, this::healthy, log);
+                            : ServingEndpoint.start(
+                                    server, SelfSigned::entry, client, this::healthy, log);
         } catch (IOException | RuntimeException e) {
             closeClients();
             throw e;

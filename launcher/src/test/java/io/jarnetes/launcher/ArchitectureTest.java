@@ -266,8 +266,8 @@ class ArchitectureTest {
                             "io.jarnetes.launcher..",
                             "io.jarnetes.etcd.server..",
                             "io.jarnetes.apiserver.server..",
-                            "io.jarnetes.kubeclient.component..",
-                            "io.jarnetes.controllermanager..")
+                            "io.jarnetes.controllermanager..",
+                            "io.jarnetes.scheduler")
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("io.jarnetes.pki..");

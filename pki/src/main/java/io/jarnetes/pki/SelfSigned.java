@@ -3,6 +3,7 @@ package io.jarnetes.pki;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
+import java.security.KeyStore;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
@@ -31,6 +32,13 @@ public record SelfSigned(KeyPair keys, List<X509Certificate> chain) {
      */
     public static SelfSigned make(List<String> hosts, Clock clock, SecureRandom random) {
         return make(hosts, VALIDITY, clock, random);
+    }
+
+    /** Makes one that is valid for a year from now, for code that knows only the JDK's types. */
+    public static KeyStore.PrivateKeyEntry entry(List<String> hosts) {
+        SelfSigned made = make(hosts, Clock.systemUTC(), new SecureRandom());
+        return new KeyStore.PrivateKeyEntry(
+                made.keys.getPrivate(), made.chain.toArray(new X509Certificate[0]));
     }
 
     private static SelfSigned make(

@@ -13,6 +13,7 @@ import io.jarnetes.kubeclient.component.LeaderElector;
 import io.jarnetes.kubeclient.component.ServingConfig;
 import io.jarnetes.kubeclient.component.ServingEndpoint;
 import io.jarnetes.kubeclient.informers.Informers;
+import io.jarnetes.pki.SelfSigned;
 import io.jarnetes.scheduler.framework.Profile;
 import io.jarnetes.scheduler.queue.Nominator;
 import io.jarnetes.scheduler.queue.SchedulingQueue;
@@ -90,7 +91,8 @@ public final class Scheduler implements AutoCloseable {
             this.serving =
                     server == null
                             ? null
-                            : ServingEndpoint.start(server, client, () -> !lost.isDone(), log);
+                            : ServingEndpoint.start(
+                                    server, SelfSigned::entry, client, () -> !lost.isDone(), log);
         } catch (IOException | RuntimeException e) {
             closeClients();
             throw e;

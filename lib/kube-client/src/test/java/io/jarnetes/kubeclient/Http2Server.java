@@ -1,7 +1,6 @@
 package io.jarnetes.kubeclient;
 
 import io.jarnetes.base.tls.Tls;
-import io.jarnetes.pki.SelfSigned;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -33,8 +32,6 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -52,20 +49,13 @@ final class Http2Server implements AutoCloseable {
     private final EventLoopGroup group =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final Channel listener;
-    private final SelfSigned signed =
-            SelfSigned.make(
-                    List.of("localhost", "127.0.0.1"), Clock.systemUTC(), new SecureRandom());
+    private final Tls.Identity signed = TestCertificate.identity(List.of("localhost", "127.0.0.1"));
     private final AtomicInteger connections = new AtomicInteger();
     private final CompletableFuture<Void> closedEarly = new CompletableFuture<>();
     private volatile boolean largeWritten;
 
     Http2Server(int maxStreams) throws InterruptedException {
-        SslContext tls =
-                Tls.server(
-                        new Tls.Identity(signed.chain(), signed.keys().getPrivate()),
-                        List.of(),
-                        ClientAuth.NONE,
-                        "h2");
+        SslContext tls = Tls.server(signed, List.of(), ClientAuth.NONE, "h2");
         listener =
                 new ServerBootstrap()
                         .group(group)

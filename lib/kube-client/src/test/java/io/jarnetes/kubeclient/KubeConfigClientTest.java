@@ -9,7 +9,6 @@ import io.jarnetes.base.tls.Tls;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.net.server.WebServer;
-import io.jarnetes.pki.SelfSigned;
 import io.jarnetes.text.pem.Pem;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
@@ -20,8 +19,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -35,9 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** A client follows its kubeconfig all the way to a server with TLS. */
 @Timeout(120)
 class KubeConfigClientTest {
-    private final SelfSigned made =
-            SelfSigned.make(
-                    List.of("kubernetes", "localhost"), Clock.systemUTC(), new SecureRandom());
+    private final Tls.Identity made = TestCertificate.identity(List.of("kubernetes", "localhost"));
 
     @TempDir Path dir;
     @AutoClose private @Nullable WebServer server;
@@ -46,12 +41,7 @@ class KubeConfigClientTest {
         Files.writeString(
                 dir.resolve("ca.crt"),
                 Pem.text("CERTIFICATE", made.chain().getLast().getEncoded()));
-        SslContext tls =
-                Tls.server(
-                        new Tls.Identity(made.chain(), made.keys().getPrivate()),
-                        List.of(made.chain().getLast()),
-                        auth,
-                        "http/1.1");
+        SslContext tls = Tls.server(made, List.of(made.chain().getLast()), auth, "http/1.1");
         server =
                 new WebServer(
                         new InetSocketAddress("127.0.0.1", 0),
@@ -109,7 +99,7 @@ class KubeConfigClientTest {
                         "clientCertificateData",
                         Pem.text("CERTIFICATE", made.chain().getFirst().getEncoded()),
                         "clientKeyData",
-                        Pem.text("PRIVATE KEY", made.keys().getPrivate().getEncoded()));
+                        Pem.text("PRIVATE KEY", made.key().getEncoded()));
         Path out =
                 Files.write(
                         dir.resolve("out"),

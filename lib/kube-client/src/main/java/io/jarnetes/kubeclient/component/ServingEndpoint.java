@@ -35,7 +35,11 @@ public final class ServingEndpoint implements AutoCloseable {
     private final BooleanSupplier healthy;
 
     private ServingEndpoint(
-            ServingConfig config, ApiClient client, BooleanSupplier healthy, Log log)
+            ServingConfig config,
+            SelfSigner signer,
+            ApiClient client,
+            BooleanSupplier healthy,
+            Log log)
             throws IOException {
         this.delegation = config.delegation();
         this.auth = new DelegatedAuth(delegation, client);
@@ -44,7 +48,8 @@ public final class ServingEndpoint implements AutoCloseable {
         InetSocketAddress address = new InetSocketAddress(config.address(), config.port());
         try {
             this.server =
-                    new WebServer(address, ServingTls.of(config)::get, urgent, this::handle, log);
+                    new WebServer(
+                            address, ServingTls.of(config, signer)::get, urgent, this::handle, log);
         } catch (TlsException e) {
             auth.close();
             throw new IOException("the serving certificate can't be used: " + e.getMessage(), e);
@@ -64,9 +69,13 @@ public final class ServingEndpoint implements AutoCloseable {
      * @throws IOException if the address can't be bound or the certificate can't be used
      */
     public static ServingEndpoint start(
-            ServingConfig config, ApiClient client, BooleanSupplier healthy, Log log)
+            ServingConfig config,
+            SelfSigner signer,
+            ApiClient client,
+            BooleanSupplier healthy,
+            Log log)
             throws IOException {
-        ServingEndpoint endpoint = new ServingEndpoint(config, client, healthy, log);
+        ServingEndpoint endpoint = new ServingEndpoint(config, signer, client, healthy, log);
         log.info("Serving securely on " + config.address() + ":" + endpoint.port());
         return endpoint;
     }

@@ -2,11 +2,11 @@ package io.jarnetes.kubeclient.component;
 
 import io.jarnetes.base.tls.Followed;
 import io.jarnetes.base.tls.Tls;
-import io.jarnetes.pki.SelfSigned;
 import io.netty.handler.ssl.SslContext;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,14 +17,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class ServingTls {
     private final Tls.Protocol protocol;
+    private final SelfSigner signer;
     private @Nullable SslContext selfSigned;
 
-    private ServingTls(Tls.Protocol protocol) {
+    private ServingTls(Tls.Protocol protocol, SelfSigner signer) {
         this.protocol = protocol;
+        this.signer = signer;
     }
 
-    static Supplier<SslContext> of(ServingConfig config) {
-        ServingTls tls = new ServingTls(config.protocol());
+    static Supplier<SslContext> of(ServingConfig config, SelfSigner signer) {
+        ServingTls tls = new ServingTls(config.protocol(), signer);
         Path certificate = config.certificate();
         Path key = config.key();
         if (certificate == null || key == null) {
@@ -36,12 +38,12 @@ final class ServingTls {
 
     private synchronized SslContext selfSigned() {
         if (selfSigned == null) {
-            SelfSigned made =
-                    SelfSigned.make(
-                            List.of("localhost", "127.0.0.1"),
-                            Clock.systemUTC(),
-                            new SecureRandom());
-            selfSigned = context(new Tls.Identity(made.chain(), made.keys().getPrivate()));
+            KeyStore.PrivateKeyEntry made = signer.create(List.of("localhost", "127.0.0.1"));
+            List<X509Certificate> chain =
+                    Arrays.stream(made.getCertificateChain())
+                            .map(X509Certificate.class::cast)
+                            .toList();
+            selfSigned = context(new Tls.Identity(chain, made.getPrivateKey()));
         }
         return selfSigned;
     }

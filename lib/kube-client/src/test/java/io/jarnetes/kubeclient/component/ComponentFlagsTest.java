@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.kubeclient.ApiClient;
+import io.jarnetes.kubeclient.TestCertificate;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.net.server.ResponseWriter;
@@ -100,7 +101,12 @@ class ComponentFlagsTest {
                             Objects.requireNonNull(flags.serving(Log.none())).delegation());
             try (ApiClient unused = client(judge.port());
                     ServingEndpoint endpoint =
-                            ServingEndpoint.start(config, unused, () -> true, Log.none());
+                            ServingEndpoint.start(
+                                    config,
+                                    TestCertificate::entry,
+                                    unused,
+                                    () -> true,
+                                    Log.none());
                     ApiClient client = client(endpoint.port())) {
                 assertThat(client.text("/livez")).isEqualTo("ok");
                 for (int i = 0; i < 3; i++) {

@@ -7,6 +7,7 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
+import io.jarnetes.kubeclient.TestCertificate;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.util.List;
@@ -36,6 +37,7 @@ class ServingEndpointTest {
                                         null,
                                         Tls.Protocol.DEFAULT,
                                         Delegation.DEFAULT),
+                                TestCertificate::entry,
                                 nobody,
                                 healthy::get,
                                 Log.none());
@@ -69,6 +71,7 @@ class ServingEndpointTest {
                         ServingEndpoint.start(
                                 new ServingConfig(
                                         "127.0.0.1", 0, null, null, newest, Delegation.DEFAULT),
+                                TestCertificate::entry,
                                 nobody,
                                 () -> true,
                                 Log.none())) {
