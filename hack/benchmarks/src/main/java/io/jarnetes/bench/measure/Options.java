@@ -18,6 +18,26 @@ public final class Options {
     /** The Pods of one Deployment in a full run. */
     public static final int POD_STEP = 500;
 
+    private static final String USAGE =
+            """
+            usage: hack/bench [AREA [PART...]] [FLAG...]
+
+              --check              exit with 1 if a ratio misses its limit in targets.tsv; a failed
+                                   measurement always exits with 2
+              --short              fewer and shorter rounds, and at most eight minutes for each area
+              --smoke              a tiny trial run that leaves RESULTS.md unchanged
+              --prepare            only build, train, download and create the data; use it before --short
+              --runs N             the number of rounds, where an area has several
+              --peer PATH          another build of upstream's kube-apiserver
+              --pods N, --large N  for scheduler: the Pods on 100 nodes, and on 1,000
+              --definitions N      for definitions: the number of CRDs; the limits are for 1,000
+              --objects N          for apiserver: the length of the lists; leaves RESULTS.md unchanged
+
+            With flags but no area, all areas are measured. The variable RESULTS names another file.
+
+            areas:\s\
+            """;
+
     private final List<Section> sections;
     private final Set<String> switches = new HashSet<>();
     private final Map<String, Integer> numbers = new HashMap<>();
@@ -46,10 +66,7 @@ public final class Options {
         List<Section> all = List.of(Section.values());
         String area = names.isEmpty() ? "" : names.getFirst();
         List<Section> ofArea = all.stream().filter(each -> each.area().equals(area)).toList();
-        require(
-                !ofArea.isEmpty(),
-                "usage: hack/bench [AREA [PART...]] [--check] [--short] [--peer PATH]; areas: "
-                        + String.join(" ", areasOf(all)));
+        require(!ofArea.isEmpty(), USAGE + String.join(" ", areasOf(all)));
         List<String> known = ofArea.stream().map(Section::part).toList();
         List<String> parts = names.size() == 1 ? known : names.subList(1, names.size());
         String hint =

@@ -1,53 +1,61 @@
 package io.jarnetes.bench.report;
 
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** RESULTS.md: a summary of ten lines, the machine and the method, and all sections in order. */
+/** RESULTS.md: a summary of ten rows, the machine and the method, and all sections in order. */
 public final class Page {
     private static final String NOT_MEASURED = "Not measured.";
     private static final String FAILED =
             "**The measurement failed**, so figures are missing or have fewer rounds.";
-    private static final Pattern CONDITIONS = Pattern.compile("^`hack/bench[^`]*` on (.*)");
+    private static final Pattern RUN = Pattern.compile("(?m)^- Run (\\d+): (.*)");
+    private static final Pattern ORIGIN = Pattern.compile("^`hack/bench[^`]*`, run (\\d+)\\.\\s*");
     private static final Pattern FIGURE = Pattern.compile("\\{(.*?)}");
 
     @SuppressWarnings("InlineFormatString") // too long for a method
     private static final String TOP =
             """
-            # Measured
+            # Benchmark results
 
-            Each figure is ours against upstream's, with their ratio in parentheses.
+            | what | Jarnetes | upstream |
+            |---|---|---|
+            | Time to start a new control plane | {startup.fresh} |
+            | Memory of an idle control plane | {idle.up.rss} |
+            | Pods that become ready, of 3,000 on 100 nodes | {pods.rate} |
+            | Time to restart with many CRDs, until one is served | {definitions.restart.served} |
+            | Pods that the API server creates | {apiserver.create.pod.rate} |
+            | Puts to three etcd members from Go clients | {go.put.rate} |
+            | Time to replace a failed etcd leader | {cluster.failover} |
+            | Memory of one etcd member | {cluster.one.rss} |
+            | Renewals of etcd leases over a network | {network.etcd.renew.rate} |
+            | Time for one call of etcdctl | {etcdctl.get} |
 
-            1. **Start of a control plane:** {startup.fresh}; a restart {startup.restart}.
-            2. **Idle:** {idle.up.rss}, and {idle.up}.
-            3. **Pods that become ready:** 3,000 on 100 nodes {pods.rate}, with {pods.cpu}; \
-            on 1,000 nodes {scheduler.rate}.
-            4. **Restart with many definitions, until one is served:** {definitions.restart.served}.
-            5. **API server:** creates Pods at {apiserver.create.pod.rate}, and lists them in \
-            {apiserver.list.pods.json.time}.
-            6. **Puts to etcd:** one member {cluster.one.put.100.rate}; three \
-            {cluster.three.put.100.rate}, and from clients in Go {go.put.rate}.
-            7. **One call of etcdctl:** {etcdctl.get}.
-            8. **Worse than the other side:** %s.
-            9. **Limits missed:** %s.
-            10. **Failed or not measured:** %s.
+            The tables below mark each figure in which Jarnetes is behind with `worse` (%d in all), \
+            and each that misses our own limit with `MISSED` (%d).%s
 
             ## Machine and method
 
-            %s`hack/bench` writes this page; don't edit it by hand. \
-            [Commands](../../docs/reference/commands.md#benchmarks) describes its flags.
+            `hack/bench` writes this page; don't edit it by hand. \
+            [Performance](../../docs/dev/performance.md#benchmarks) says how to run it. Each section \
+            names the run that measured it:
 
-            - Both sides of a figure are measured in the same run. The other side is upstream's \
+            %s
+            The method is the same in all sections:
+
+            - Jarnetes and a baseline are measured in the same run. The baseline is upstream's \
             program wherever there is one, and otherwise a fixed earlier commit of Jarnetes. A few \
             figures compare a program with itself in an easier case.
             - A cell has the median of all rounds, and then their range. A cell without a range is a \
             single measurement.
-            - Only ratios are judged. [targets.tsv](targets.tsv) has the limits: a must that \
-            `--check` enforces, and an aim.
+            - Only ratios are judged. [targets.tsv](targets.tsv) gives a figure a limit, which \
+            `--check` enforces, and a stricter goal.
             - Our programs run with the JVM flags and start-up caches of their launchers. The load \
             generator shares the processors with the servers. Memory is the sum of the processes' \
             resident sets, mapped files included.
@@ -58,17 +66,27 @@ public final class Page {
             our side, as does the creation of certificates.
             """;
 
-    private final Map<Section, String> sections = new EnumMap<>(Section.class);
+    /**
+     * @param conditions the machine, the date and the size of the run
+     */
+    private record Measurement(String conditions, String body) {}
+
+    private final Map<Section, Measurement> sections = new EnumMap<>(Section.class);
 
     /**
      * @param text the page so far; may be empty
      */
     public Page(String text) {
+        Map<String, String> runs = new HashMap<>();
+        RUN.matcher(text).results().forEach(run -> runs.put(run.group(1), run.group(2)));
         for (Section section : Section.values()) {
             String[] halves = text.split(Pattern.quote(heading(section)), 2);
-            sections.put(
-                    section,
-                    halves.length < 2 ? NOT_MEASURED : halves[1].split("\n## ", 2)[0].strip());
+            String written = halves.length < 2 ? "" : halves[1].split("\n## ", 2)[0].strip();
+            Matcher origin = ORIGIN.matcher(written);
+            if (origin.find()) {
+                String conditions = runs.getOrDefault(origin.group(1), "unknown conditions.");
+                sections.put(section, new Measurement(conditions, written.substring(origin.end())));
+            }
         }
     }
 
@@ -82,60 +100,64 @@ public final class Page {
      * @param conditions one line with the machine, the date and the size of the run
      */
     public void put(Section section, String conditions, String body, boolean failed) {
-        String first = "`" + section.command() + "` on " + conditions + "\n\n";
-        sections.put(section, (first + (failed ? FAILED + "\n\n" : "") + body).strip());
+        sections.put(section, new Measurement(conditions, (failed ? FAILED + "\n\n" : "") + body));
     }
 
     public String text() {
-        List<Row> rows = sections.values().stream().flatMap(Row::in).toList();
+        List<Row> rows = sections.values().stream().flatMap(each -> Row.in(each.body)).toList();
+        List<String> runs =
+                sections.values().stream().map(Measurement::conditions).distinct().toList();
         String top =
                 TOP.formatted(
-                        marked(rows, Row.WORSE),
-                        marked(rows, Target.MISSED),
+                        count(rows, Row.WORSE),
+                        count(rows, Target.MISSED),
                         incomplete(),
-                        conditions());
+                        numbered(runs));
         StringBuilder page =
                 new StringBuilder(
-                        FIGURE.matcher(top).replaceAll(name -> brief(rows, name.group(1))));
-        sections.forEach(
-                (section, text) -> page.append(heading(section)).append(text).append('\n'));
+                        FIGURE.matcher(top).replaceAll(name -> summary(rows, name.group(1))));
+        for (Section section : Section.values()) {
+            page.append(heading(section)).append(text(section, runs)).append('\n');
+        }
         return page.toString();
     }
 
-    private static String brief(List<Row> rows, String name) {
-        return rows.stream()
-                .filter(row -> row.name().equals(name))
-                .map(Row::brief)
-                .findFirst()
-                .orElse("(not measured)");
+    private String text(Section section, List<String> runs) {
+        Measurement measured = sections.get(section);
+        if (measured == null) {
+            return NOT_MEASURED;
+        }
+        int run = runs.indexOf(measured.conditions) + 1;
+        return ("`" + section.command() + "`, run " + run + ".\n\n" + measured.body).strip();
     }
 
-    private static String marked(List<Row> rows, String verdict) {
-        return list(
-                rows.stream()
-                        .filter(row -> row.verdict().contains(verdict))
-                        .map(row -> "`" + row.name() + "` " + row.ratio()));
+    private static String summary(List<Row> rows, String name) {
+        return rows.stream()
+                .filter(row -> row.name().equals(name))
+                .map(Row::medians)
+                .findFirst()
+                .orElse("not measured | not measured");
+    }
+
+    private static long count(List<Row> rows, String verdict) {
+        return rows.stream().filter(row -> row.verdict().contains(verdict)).count();
     }
 
     private String incomplete() {
-        return list(
-                sections.entrySet().stream()
-                        .filter(each ->
-                                each.getValue().equals(NOT_MEASURED)
-                                        || each.getValue().contains(FAILED))
-                        .map(each -> each.getKey().heading()));
+        String headings =
+                Stream.of(Section.values())
+                        .filter(section -> {
+                            Measurement measured = sections.get(section);
+                            return measured == null || measured.body.contains(FAILED);
+                        })
+                        .map(Section::heading)
+                        .collect(Collectors.joining("; "));
+        return headings.isEmpty() ? "" : "\n\n**Failed or not measured:** " + headings + ".";
     }
 
-    private String conditions() {
-        return sections.values().stream()
-                .flatMap(text -> CONDITIONS.matcher(text).results())
-                .map(found -> "Measured on " + found.group(1) + "\n\n")
-                .distinct()
+    private static String numbered(List<String> runs) {
+        return IntStream.range(0, runs.size())
+                .mapToObj(index -> "- Run " + (index + 1) + ": " + runs.get(index) + "\n")
                 .collect(Collectors.joining());
-    }
-
-    private static String list(Stream<String> items) {
-        String text = items.collect(Collectors.joining("; "));
-        return text.isEmpty() ? "none" : text;
     }
 }

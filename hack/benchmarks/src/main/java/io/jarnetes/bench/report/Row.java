@@ -17,7 +17,7 @@ record Row(
     static final String WORSE = "worse";
     static final String HEADER =
             """
-            | figure | unit | measured | other side | which is | ratio | must, aim | |
+            | figure | unit | Jarnetes | baseline | the baseline is | ratio | limit, goal | verdict |
             |---|---|---|---|---|---|---|---|
             """;
 
@@ -33,9 +33,9 @@ record Row(
                 .map(c -> new Row(c[1], c[2], c[3], c[4], c[5], c[6], c[7], c[8]));
     }
 
-    /** Both medians without their ranges, and the ratio. */
-    String brief() {
-        return "%s against %s %s (%s)"
-                .formatted(ours.split(" ", 2)[0], theirs.split(" ", 2)[0], unit, ratio);
+    /** Two cells for the summary: both medians with their unit, and without their ranges. */
+    String medians() {
+        String suffix = " " + (unit.equals("/s") ? "per second" : unit);
+        return ours.split(" ", 2)[0] + suffix + " | " + theirs.split(" ", 2)[0] + suffix;
     }
 }

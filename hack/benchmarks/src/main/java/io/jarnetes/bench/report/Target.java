@@ -6,6 +6,8 @@ import java.util.Map;
 /**
  * The limits of one ratio: a line of targets.tsv.
  *
+ * @param must the limit, which {@code --check} enforces
+ * @param aim the stricter goal
  * @param more whether a higher ratio is better
  */
 public record Target(double must, double aim, boolean more) {
@@ -33,7 +35,7 @@ public record Target(double must, double aim, boolean more) {
         if (!holds(ratio, must)) {
             return MISSED;
         }
-        return holds(ratio, aim) ? "aim held" : "must held";
+        return holds(ratio, aim) ? "goal met" : "limit met";
     }
 
     private boolean holds(double ratio, double limit) {

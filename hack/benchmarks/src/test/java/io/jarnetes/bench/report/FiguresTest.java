@@ -24,12 +24,12 @@ class FiguresTest {
             delimiter = ';',
             value = {
                 "time;ms;-50;MISSED",
-                "time;ms;50;aim held",
-                "time;ms;100;must held",
-                "time;ms;150;must held, worse",
+                "time;ms;50;goal met",
+                "time;ms;100;limit met",
+                "time;ms;150;limit met, worse",
                 "time;ms;151;MISSED, worse",
-                "rate;/s;200;aim held",
-                "rate;/s;80;must held, worse",
+                "rate;/s;200;goal met",
+                "rate;/s;80;limit met, worse",
                 "rate;/s;79;MISSED, worse",
                 "free;ms;101;worse",
                 "free;/s;101;''"
@@ -51,7 +51,7 @@ class FiguresTest {
         assertThat(figures.table(TARGETS))
                 .endsWith(
                         "| `time` | ms | 3.00 (1.00–9,000) | 12.0 (10.0–14.0) | peer | 0.25 |"
-                                + " ≤ 1.50, 0.50 | aim held |\n");
+                                + " ≤ 1.50, 0.50 | goal met |\n");
     }
 
     @Test
@@ -68,7 +68,7 @@ class FiguresTest {
         figures.add("easy", "ms", true, 10);
         figures.addQuotient("time", "hard", "easy");
         assertThat(figures.table(TARGETS))
-                .endsWith("| our easy | 1.20 | ≤ 1.50, 0.50 | must held |\n");
+                .endsWith("| our easy | 1.20 | ≤ 1.50, 0.50 | limit met |\n");
     }
 
     @ParameterizedTest
@@ -81,6 +81,6 @@ class FiguresTest {
     void everyAimMeetsItsMust() throws IOException {
         assertThat(Target.parse(Files.readString(Path.of("targets.tsv"))).values())
                 .isNotEmpty()
-                .allMatch(target -> target.verdict(target.aim()).equals("aim held"));
+                .allMatch(target -> target.verdict(target.aim()).equals("goal met"));
     }
 }

@@ -34,17 +34,30 @@ class ReportTest {
     }
 
     @Test
-    void theSummaryHasTenLinesAndCoversEarlierRuns() throws IOException {
+    void theSummaryHasTenRowsAndCoversEarlierRuns() throws IOException {
         run("a laptop.", Section.ETCDCTL, "etcdctl.get", 300);
         run("a server.", Section.STARTUP, "startup.fresh", 25);
-        assertThat(Files.readAllLines(file))
-                .contains("Measured on a laptop.", "Measured on a server.")
-                .filteredOn(line -> line.matches("\\d+\\. .*"))
+        String summary = Files.readString(file).split("\n## ", 2)[0];
+        assertThat(summary).contains("`worse` (1 in all)", "`MISSED` (1)");
+        assertThat(summary.lines().filter(line -> line.startsWith("| ")).skip(1))
                 .hasSize(10)
                 .contains(
-                        "7. **One call of etcdctl:** 300 against 100 ms (3.00).",
-                        "8. **Worse than the other side:** `etcdctl.get` 3.00.",
-                        "9. **Limits missed:** `etcdctl.get` 3.00.");
+                        "| Time for one call of etcdctl | 300 ms | 100 ms |",
+                        "| Memory of one etcd member | not measured | not measured |");
+    }
+
+    @Test
+    void eachRunIsDescribedOnceAndKeepsItsSections() throws IOException {
+        run("a laptop.", Section.ETCDCTL, "etcdctl.get", 300);
+        run("a server.", Section.STARTUP, "startup.fresh", 25);
+        run("a server.", Section.IDLE, "idle.up", 25);
+        assertThat(Files.readString(file))
+                .containsOnlyOnce("a server.")
+                .containsSubsequence(
+                        "- Run 1: a server.\n- Run 2: a laptop.\n",
+                        "`hack/bench startup`, run 1.",
+                        "`hack/bench idle`, run 1.",
+                        "`hack/bench etcdctl`, run 2.");
     }
 
     @Test
@@ -54,7 +67,7 @@ class ReportTest {
         Report last = run("a server.", Section.ETCDCTL, "etcdctl.get", 90);
         assertThat(last.finish(true)).isZero();
         assertThat(Files.readString(file))
-                .doesNotContain("laptop", "MISSED")
+                .doesNotContain("laptop", "| MISSED")
                 .containsSubsequence(
                         "## Start-up", "`startup.fresh`", "## etcdctl", "`etcdctl.get`");
     }
