@@ -55,7 +55,16 @@
     <module>hack/benchmarks</module>
     <module>testing/junit</module>
     <module>testing/examples/operator</module>
+    <module>tests</module>
     <module>tests/support</module>
+    <module>tests/architecture</module>
+    <module>tests/simulation</module>
+    <module>tests/workers</module>
+    <module>tests/etcd</module>
+    <module>tests/kubernetes</module>
+    <module>tests/packages</module>
+    <module>tests/lessons</module>
+    <module>tests/compose</module>
   </modules>
 
   <profiles>
@@ -301,6 +310,12 @@
       </dependency>
       <dependency>
         <groupId>io.jarnetes</groupId>
+        <artifactId>apiserver-server</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
         <artifactId>kube-model</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -334,6 +349,17 @@
         <groupId>io.jarnetes</groupId>
         <artifactId>console</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
+        <artifactId>launcher</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
+        <artifactId>launcher</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
 
       <dependency>

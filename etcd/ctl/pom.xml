@@ -73,11 +73,6 @@
             <goals>
               <goal>test-jar</goal>
             </goals>
-            <configuration>
-              <excludes>
-                <exclude>junit-platform.properties</exclude>
-              </excludes>
-            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -98,11 +98,6 @@
             <goals>
               <goal>test-jar</goal>
             </goals>
-            <configuration>
-              <excludes>
-                <exclude>junit-platform.properties</exclude>
-              </excludes>
-            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -83,7 +83,7 @@ public final class ApiProbe implements AutoCloseable {
      * For a server whose certificate no known authority has signed, as that of {@code /healthz} and
      * metrics. It runs on this machine, and gets no credentials.
      */
-    static ApiProbe selfSigned(String server, Duration limit) {
+    public static ApiProbe selfSigned(String server, Duration limit) {
         return new ApiProbe(new KubeConfig(server, null, null, null, null, true), limit);
     }
 

@@ -9,7 +9,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * Trusts every server. The server's certificate is self-signed and created at its start, so there
  * is nothing to verify it with.
  */
-final class AnyServer extends X509ExtendedTrustManager {
+public final class AnyServer extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}
 

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Members in this JVM, on free ports of loopback. */
 public final class TestCluster implements AutoCloseable {
-    static final long READY_MILLIS = 30_000;
+    public static final long READY_MILLIS = 30_000;
 
     private final Path dir;
     private final ServerTime time = new ServerTime();
@@ -102,7 +102,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /** Starts a member without waiting for it. */
-    void begin(int i) throws IOException {
+    public void begin(int i) throws IOException {
         Log log =
                 new ZapLog(
                         new BufferedOutputStream(
@@ -188,7 +188,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /** Waits until there is a leader. On a busy machine, an election can start at any time. */
-    int leader() {
+    public int leader() {
         AtomicInteger leader = new AtomicInteger();
         Eventually.until(
                 "a leader",

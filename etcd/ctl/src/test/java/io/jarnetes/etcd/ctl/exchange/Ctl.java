@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
+import io.jarnetes.tests.support.UpstreamPrograms;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -120,7 +121,7 @@ public interface Ctl {
         public Running start(List<String> args, Map<String, String> env, String input) {
             // If the tests run in the background, programs would inherit that SIGINT is ignored.
             List<String> command = new ArrayList<>(List.of("env", "--default-signal=INT"));
-            command.add(ServerProgram.program(version, "etcdctl").toString());
+            command.add(UpstreamPrograms.etcd(version, "etcdctl").toString());
             command.addAll(args);
             ProcessBuilder builder = new ProcessBuilder(command);
             builder.environment().keySet().removeIf(name -> name.startsWith("ETCDCTL_"));

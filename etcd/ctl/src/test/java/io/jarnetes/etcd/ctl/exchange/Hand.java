@@ -65,15 +65,15 @@ public final class Hand implements AutoCloseable {
         return bounded.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
-    KVGrpc.KVBlockingStub kv() {
+    public KVGrpc.KVBlockingStub kv() {
         return with(KVGrpc.newBlockingStub(channel));
     }
 
-    LeaseGrpc.LeaseBlockingStub lease() {
+    public LeaseGrpc.LeaseBlockingStub lease() {
         return with(LeaseGrpc.newBlockingStub(channel));
     }
 
-    AuthGrpc.AuthBlockingStub auth() {
+    public AuthGrpc.AuthBlockingStub auth() {
         return with(AuthGrpc.newBlockingStub(channel));
     }
 
@@ -81,7 +81,7 @@ public final class Hand implements AutoCloseable {
         return with(ClusterGrpc.newBlockingStub(channel));
     }
 
-    MaintenanceGrpc.MaintenanceBlockingStub maintenance() {
+    public MaintenanceGrpc.MaintenanceBlockingStub maintenance() {
         return with(MaintenanceGrpc.newBlockingStub(channel));
     }
 
@@ -102,12 +102,12 @@ public final class Hand implements AutoCloseable {
      * change slightly before its Raft notes that it is applied, and silently drops another change
      * that is proposed in that moment. A read through Raft is answered only after that.
      */
-    void settled() {
+    public void settled() {
         kv().range(RangeRequest.newBuilder().setKey(utf8("settled")).build());
     }
 
     /** Whether the cluster's version already matches that of its members. */
-    boolean clusterVersion(ServerProgram serverProgram) {
+    public boolean clusterVersion(ServerProgram serverProgram) {
         String minor = serverProgram.version().substring(0, 3);
         return http(HttpRequest.newBuilder(URI.create(url + "/version")))
                 .contains("\"etcdcluster\":\"" + minor + ".0\"");
@@ -144,7 +144,7 @@ public final class Hand implements AutoCloseable {
     }
 
     /** Makes all later calls as this user. */
-    void login(String user, String password) {
+    public void login(String user, String password) {
         logout();
         token =
                 auth().authenticate(
@@ -155,7 +155,7 @@ public final class Hand implements AutoCloseable {
                         .getToken();
     }
 
-    void logout() {
+    public void logout() {
         token = "";
     }
 

@@ -56,7 +56,7 @@ public record Place(String name, Path data, int clientPort, int peerPort, String
     }
 
     /** The arguments for restoring this member's directory. */
-    String[] restore(Path snapshot) {
+    public String[] restore(Path snapshot) {
         return new String[] {
             "snapshot",
             "restore",
@@ -70,7 +70,7 @@ public record Place(String name, Path data, int clientPort, int peerPort, String
     }
 
     /** Copies a directory and all below it. */
-    static void copy(Path from, Path to) throws IOException {
+    public static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> all = Files.walk(from)) {
             for (Path path : all.toList()) {
                 Path target = to.resolve(from.relativize(path));

@@ -86,7 +86,7 @@ public final class Server implements AutoCloseable {
         return new Hand(place.clientPort());
     }
 
-    boolean alive() {
+    public boolean alive() {
         return running.exitStatus().isEmpty();
     }
 

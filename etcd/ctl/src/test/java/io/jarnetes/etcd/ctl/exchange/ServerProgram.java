@@ -2,6 +2,7 @@ package io.jarnetes.etcd.ctl.exchange;
 
 import io.jarnetes.etcd.server.program.Extras;
 import io.jarnetes.tests.support.JavaCommand;
+import io.jarnetes.tests.support.UpstreamPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +29,7 @@ public record ServerProgram(String version, boolean ours, boolean here, Extras e
     }
 
     /** The same program, as a process if it has to be killed. */
-    ServerProgram killable(boolean kill) {
+    public ServerProgram killable(boolean kill) {
         return kill ? new ServerProgram(version, ours, false, Extras.NONE) : this;
     }
 
@@ -45,27 +46,10 @@ public record ServerProgram(String version, boolean ours, boolean here, Extras e
         return theirs.equals("3.6") || theirs.equals("3.7");
     }
 
-    /** One of upstream's programs, such as ("3.5.30", "etcdutl"). */
-    static Path program(String version, String name) {
-        String peers = System.getenv("JARNETES_PEERS");
-        if (peers == null) {
-            throw new IllegalStateException(
-                    "JARNETES_PEERS is not set: hack/test brings upstream's programs and sets it");
-        }
-        Path path = Path.of(peers, "etcd-" + version, "usr", "bin", name);
-        if (!Files.isExecutable(path)) {
-            throw new IllegalStateException(
-                    path
-                            + " is missing: hack/lib/peers brings it"
-                            + (isFromGo(version) ? ", where Go 1.26 or newer is" : ""));
-        }
-        return path;
-    }
-
     /** The command that starts the server, without its flags. */
     List<String> command() {
         if (!ours) {
-            return List.of(program(version, "etcd").toString(), "--logger=zap");
+            return List.of(UpstreamPrograms.etcd(version, "etcd").toString(), "--logger=zap");
         }
         if (here) {
             return List.of("--cluster-compatibility=" + version);

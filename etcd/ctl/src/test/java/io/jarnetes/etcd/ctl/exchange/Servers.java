@@ -24,11 +24,11 @@ public final class Servers implements AutoCloseable {
         }
     }
 
-    Hand hand(int member) {
+    public Hand hand(int member) {
         return hands.get(member);
     }
 
-    void end(boolean kill) {
+    public void end(boolean kill) {
         servers.forEach(server -> server.end(kill));
     }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.etcd.ctl.etcdutl.EtcdutlProgram;
+import io.jarnetes.tests.support.UpstreamPrograms;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -21,10 +22,10 @@ import java.util.stream.Collectors;
  *
  * @param status the exit status
  */
-record Tool(int status, String out, String err) {
+public record Tool(int status, String out, String err) {
 
     /** Runs this project's etcdutl within this process. */
-    static Tool ours(String... args) {
+    public static Tool ours(String... args) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int status =
@@ -40,9 +41,9 @@ record Tool(int status, String out, String err) {
     }
 
     /** Runs one of upstream's tools. */
-    static Tool theirs(String version, String name, String... args) {
+    public static Tool theirs(String version, String name, String... args) {
         List<String> command = new ArrayList<>();
-        command.add(ServerProgram.program(version, name).toString());
+        command.add(UpstreamPrograms.etcd(version, name).toString());
         command.addAll(List.of(args));
         try {
             Path err = Files.createTempFile("tool", ".err");
@@ -70,7 +71,7 @@ record Tool(int status, String out, String err) {
     }
 
     /** Returns this result, after checking that the tool succeeded. */
-    Tool ok() {
+    public Tool ok() {
         if (status != 0) {
             throw new AssertionError("a tool failed with " + status + ":\n" + out + err);
         }

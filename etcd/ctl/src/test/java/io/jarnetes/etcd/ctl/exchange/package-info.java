@@ -1,6 +1,5 @@
 /**
- * Exchanges data directories between complete servers of this project and of upstream, in all
- * common versions. {@code JARNETES_PEERS} is the folder with upstream's programs.
+ * Runs servers, etcdctl and etcdutl for tests, either ours or upstream's.
  */
 @NullMarked
 package io.jarnetes.etcd.ctl.exchange;

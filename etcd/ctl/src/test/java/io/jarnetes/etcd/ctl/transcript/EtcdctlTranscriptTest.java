@@ -7,6 +7,7 @@ import io.jarnetes.etcd.ctl.exchange.Ctl;
 import io.jarnetes.etcd.ctl.exchange.Place;
 import io.jarnetes.etcd.ctl.exchange.Server;
 import io.jarnetes.etcd.ctl.exchange.ServerProgram;
+import io.jarnetes.tests.support.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * -Dtheme=keys} runs only one file.
  */
 public class EtcdctlTranscriptTest {
-    public static final Path COMMANDS = Path.of("src/test/testdata/etcdctl");
+    public static final Path COMMANDS = Checkout.path("etcd/ctl/src/test/testdata/etcdctl");
     private static final boolean REWRITE = Boolean.getBoolean("rewrite");
 
     @TempDir Path folder;
@@ -34,7 +35,7 @@ public class EtcdctlTranscriptTest {
                 Stream.of("3.7", "3.6", "3.5").map(version -> Arguments.of(name, version)));
     }
 
-    static Stream<String> names() {
+    public static Stream<String> names() {
         String[] files = COMMANDS.toFile().list((_, name) -> name.endsWith(".txt"));
         return Stream.of(java.util.Objects.requireNonNull(files))
                 .sorted()

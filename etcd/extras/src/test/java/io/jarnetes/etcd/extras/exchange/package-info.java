@@ -1,4 +1,6 @@
-/** Compares the extras with upstream's programs, and exchanges data with them. */
+/**
+ * Replays labs that were recorded from upstream's programs.
+ */
 @NullMarked
 package io.jarnetes.etcd.extras.exchange;
 

@@ -24,6 +24,7 @@ import io.jarnetes.etcd.proto.v3electionpb.V3ElectionProto;
 import io.jarnetes.etcd.proto.v3lockpb.V3LockProto;
 import io.jarnetes.etcd.rpc.MetadataKeys;
 import io.jarnetes.etcd.server.TestCluster;
+import io.jarnetes.tests.support.Checkout;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -106,9 +107,9 @@ public final class ApiTranscript implements AutoCloseable {
         }
     }
 
-    /** One test for each file. */
-    public static Stream<DynamicTest> tests(Player player) throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("src/test/testdata/api"))) {
+    /** One test for each transcript of a module, such as {@code etcd/server}. */
+    public static Stream<DynamicTest> tests(String module, Player player) throws IOException {
+        try (Stream<Path> files = Files.list(Checkout.path(module + "/src/test/testdata/api"))) {
             return files.sorted().toList().stream()
                     .map(file ->
                             DynamicTest.dynamicTest(

@@ -25,7 +25,7 @@ class ApiTranscriptTest {
 
     @TestFactory
     Stream<DynamicTest> transcripts() throws IOException {
-        return ApiTranscript.tests(this::replay);
+        return ApiTranscript.tests("etcd/server", this::replay);
     }
 
     /** The configuration of the member for a file. */

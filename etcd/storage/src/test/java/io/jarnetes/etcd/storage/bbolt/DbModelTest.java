@@ -2,7 +2,7 @@ package io.jarnetes.etcd.storage.bbolt;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.etcd.storage.crash.PatchedClasses;
+import io.jarnetes.tests.support.PatchedClasses;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;

@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
  * The expected contents of a bucket: a map from sorted keys to values ({@code byte[]}) or nested
  * models.
  */
-final class Model {
+public final class Model {
     final TreeMap<byte[], Object> pairs = new TreeMap<>(Arrays::compareUnsigned);
     long sequence;
 
@@ -24,7 +24,7 @@ final class Model {
         return copy;
     }
 
-    void check(Bucket bucket) {
+    public void check(Bucket bucket) {
         assertThat(bucket.sequence()).isEqualTo(sequence);
         Cursor cursor = bucket.cursor();
         boolean on = cursor.first();
@@ -89,7 +89,7 @@ final class Model {
     }
 
     /** Makes the same random change to the bucket and to this model. */
-    void change(Bucket bucket, RandomGenerator random, int depth, int largestValue) {
+    public void change(Bucket bucket, RandomGenerator random, int depth, int largestValue) {
         List<byte[]> nested = new ArrayList<>();
         pairs.forEach((k, v) -> {
             if (v instanceof Model) {

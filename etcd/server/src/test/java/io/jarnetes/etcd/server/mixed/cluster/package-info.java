@@ -1,8 +1,0 @@
-/**
- * Starts and stops clusters whose members are upstream's or this project's, with the same flags,
- * and asks them with gRPC or etcdctl. {@link Cluster} is the entry point.
- */
-@NullMarked
-package io.jarnetes.etcd.server.mixed.cluster;
-
-import org.jspecify.annotations.NullMarked;

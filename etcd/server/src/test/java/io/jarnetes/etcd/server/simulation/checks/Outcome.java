@@ -1,9 +1,0 @@
-package io.jarnetes.etcd.server.simulation.checks;
-
-/**
- * The outcome of a command.
- *
- * @param revision the store's revision after it
- * @param changed whether it put or deleted anything
- */
-public record Outcome(long revision, boolean changed) {}

@@ -1,8 +1,0 @@
-/**
- * Checks a simulated cluster after every step and counts what happened in it. {@link Invariants} is
- * the entry point.
- */
-@NullMarked
-package io.jarnetes.etcd.server.simulation.checks;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Tests whole control planes with the clients that users have: kubectl, Helm, Grafana's dashboards
- * and Fabric8's Java client.
- */
-@NullMarked
-package io.jarnetes.launcher.cluster;
-
-import org.jspecify.annotations.NullMarked;

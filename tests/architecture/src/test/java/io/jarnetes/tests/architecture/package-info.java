@@ -1,0 +1,8 @@
+/**
+ * Checks that the code follows the rules of {@code ARCHITECTURE.md}, and that the manual's
+ * references exist.
+ */
+@NullMarked
+package io.jarnetes.tests.architecture;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,65 @@
+package io.jarnetes.tests.compose;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.jarnetes.tests.support.Tools;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The ways through {@code etcd-pod} and {@code helm} that lesson 15 doesn't take. */
+@Tag("containers")
+class ImageScriptsTest {
+
+    private static String inTheImage(String script) {
+        return Tools.of(Map.of("SCRIPT", script))
+                .patient()
+                .ok(
+                        "docker run --rm --network=none "
+                                + Lab.IMAGE
+                                + " bash -c \"exec 2>&1; $SCRIPT\"");
+    }
+
+    @Test
+    void aMemberRefusesWhatItCannotDo() {
+        String output =
+                inTheImage(
+                        """
+                        export ETCD_NAME=e-3 ETCD_DATA_DIR=/tmp/data ETCD_ROOT_PASSWORD=secret \
+                          ETCD_INITIAL_ADVERTISE_PEER_URLS=http://e-3:2380
+                        refused() { env "$@" timeout 60 /opt/lab/etcd-pod; [ $? = 1 ] || exit 1; }
+                        refused ETCD_ROOT_PASSWORD=
+                        refused ETCD_ROOT_PASSWORD=$(printf %073d 0)
+                        refused ETCD_LISTEN_CLIENT_URLS=https://0.0.0.0:2379
+                        refused ETCD_START_FROM_SNAPSHOT=yes
+                        refused ETCD_DISASTER_RECOVERY=yes
+                        curl() { echo '[{"peerURLs":["http://e-0:2380"]}]'; }; export -f curl
+                        refused
+                        """);
+        assertThat(output)
+                .hasLineCount(6)
+                .containsSubsequence(
+                        "set ETCD_ROOT_PASSWORD",
+                        "at most 72 bytes",
+                        "secureTransport isn't",
+                        "startFromSnapshot isn't",
+                        "disasterRecovery isn't",
+                        "e-3 isn't a member");
+    }
+
+    @Test
+    void helmIsKeptOnlyWithTheRightChecksum() {
+        String output =
+                inTheImage(
+                        """
+                        folder=linux-$(dpkg --print-architecture)
+                        mkdir /lab $folder && cp /bin/echo $folder/helm && tar -czf /tmp/archive $folder
+                        curl() { while [ $1 != --output ]; do shift; done; cp /tmp/archive $2; }; export -f curl
+                        helm first; ls -A /lab
+                        sed -i "s/checksum=\\w*/checksum=$(sha256sum /tmp/archive | cut -c-64)/" /opt/lab/helm
+                        helm second; rm /tmp/archive; helm third
+                        """);
+        assertThat(output.lines().filter(line -> !line.contains("downloading")))
+                .containsExactly("helm: the download has a wrong checksum", "second", "third");
+    }
+}

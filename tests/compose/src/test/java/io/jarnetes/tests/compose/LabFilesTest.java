@@ -1,0 +1,90 @@
+package io.jarnetes.tests.compose;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.jarnetes.tests.support.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Rules for the labs and the pages that can be checked without Docker. */
+class LabFilesTest {
+
+    private static final Path TOP = Checkout.root();
+    private static final Path LABS = TOP.resolve("compose");
+
+    /** Doesn't descend into the data of labs that have run here. */
+    private static List<Path> files(Path folder, String ending) throws IOException {
+        try (Stream<Path> files = Files.walk(folder, folder.equals(LABS) ? 2 : 3)) {
+            return files.filter(file -> file.toString().endsWith(ending)).toList();
+        }
+    }
+
+    private static List<Path> composeFiles() throws IOException {
+        List<Path> files = new ArrayList<>(files(LABS, ".yaml"));
+        try (Stream<Path> workshop = Files.walk(LABS.resolve("etcd-playground"), 2)) {
+            workshop.filter(file -> file.toString().endsWith(".yaml")).forEach(files::add);
+        }
+        return files;
+    }
+
+    /** They are copies because a checkout on Windows has no symbolic links. */
+    @ParameterizedTest
+    @CsvSource({"00-etcd, 00-prerequsites", "01-etcd-cluster, 01-cluster"})
+    void theWorkshopsFoldersAreTheSameLabs(String lab, String workshop) throws IOException {
+        Path copy = LABS.resolve("etcd-playground/" + workshop + "/docker-compose.yaml");
+        assertThat(Files.readString(copy).replace("context: ../../..", "context: ../.."))
+                .isEqualTo(Files.readString(LABS.resolve(lab + "/compose.yaml")));
+    }
+
+    /** No variable opens the console's port to other machines. */
+    @Test
+    void portsArePublishedOnLoopback() throws IOException {
+        List<String> published = new ArrayList<>();
+        for (Path file : composeFiles()) {
+            boolean ports = false;
+            for (String line : Files.readAllLines(file)) {
+                if (ports && line.strip().startsWith("- ")) {
+                    published.add(line.strip());
+                } else {
+                    ports = line.strip().startsWith("ports:");
+                }
+            }
+        }
+        assertThat(published)
+                .hasSizeGreaterThan(20)
+                .allMatch(line ->
+                        line.startsWith(
+                                line.endsWith(":7380")
+                                        ? "- 127.0.0.1:"
+                                        : "- ${LAB_ADDRESS:-127.0.0.1}:"));
+    }
+
+    /** An interactive zsh takes {@code #} and the words after it for arguments. */
+    @Test
+    void commandsToPasteHaveNoComments() throws IOException {
+        List<Path> pages = new ArrayList<>(files(TOP.resolve("docs"), ".md"));
+        pages.add(TOP.resolve("README.md"));
+        pages.add(TOP.resolve("CONTRIBUTING.md"));
+        List<String> commented = new ArrayList<>();
+        for (Path page : pages) {
+            String block = null;
+            for (String line : Files.readAllLines(page)) {
+                if (line.startsWith("```")) {
+                    block = block == null ? line.substring(3) : null;
+                } else if (block != null
+                        && (block.matches("|sh|bash") || line.startsWith("$ "))
+                        && line.matches("(.*\\s)?# .*")) {
+                    commented.add(page + ": " + line);
+                }
+            }
+        }
+        assertThat(commented).isEmpty();
+    }
+}

@@ -1,0 +1,87 @@
+package io.jarnetes.tests.etcd.extras;
+
+import io.jarnetes.etcd.ctl.exchange.Hand;
+import io.jarnetes.etcd.ctl.exchange.Place;
+import io.jarnetes.etcd.ctl.exchange.Server;
+import io.jarnetes.etcd.ctl.exchange.ServerProgram;
+import io.jarnetes.etcd.extras.EtcdExtras;
+import io.jarnetes.etcd.proto.etcdserverpb.Member;
+import io.jarnetes.etcd.proto.etcdserverpb.MemberListRequest;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Members of upstream and of this project find each other through an etcd of upstream. */
+@Tag("exchange")
+class DiscoveryExchangeTest {
+    private static final String SIZE = "_config/size";
+
+    @TempDir Path folder;
+
+    @Test
+    void membersFindEachOtherThroughApiV2() {
+        Place service = service();
+        try (Server server = Server.start(ServerProgram.theirs("3.5.30"), service, "--enable-v2");
+                Hand hand = server.hand()) {
+            hand.putV2("discovery/t/" + SIZE, "3");
+            threeMeet("3.5.30", "--discovery=" + service.clientUrl() + "/v2/keys/discovery/t");
+        }
+    }
+
+    @Test
+    void membersFindEachOtherThroughApiV3() {
+        Place service = service();
+        try (Server server = Server.start(ServerProgram.theirs("3.6"), service);
+                Hand hand = server.hand()) {
+            hand.put("/_etcd/registry/t/" + SIZE, Hand.utf8("3"), 0);
+            threeMeet("3.6", "--discovery-token=t", "--discovery-endpoints=" + service.clientUrl());
+        }
+    }
+
+    private Place service() {
+        return Place.cluster(folder.resolve("service"), 1).getFirst();
+    }
+
+    private void threeMeet(String version, String... how) {
+        List<ServerProgram> serverPrograms =
+                List.of(
+                        ServerProgram.theirs(version),
+                        ServerProgram.oursFor(version).with(new EtcdExtras()),
+                        ServerProgram.oursFor(version).with(new EtcdExtras()));
+        List<Server> members = new ArrayList<>();
+        try {
+            for (Place place : Place.cluster(folder.resolve("found"), serverPrograms.size())) {
+                Place alone =
+                        new Place(
+                                place.name(),
+                                place.data(),
+                                place.clientPort(),
+                                place.peerPort(),
+                                "");
+                members.add(Server.launch(serverPrograms.get(members.size()), alone, how));
+            }
+            for (Server member : members) {
+                member.awaitServing();
+                try (Hand hand = member.hand()) {
+                    member.until(
+                            "the names of all members",
+                            () ->
+                                    hand
+                                            .cluster()
+                                            .memberList(MemberListRequest.getDefaultInstance())
+                                            .getMembersList()
+                                            .stream()
+                                            .map(Member::getName)
+                                            .sorted()
+                                            .toList()
+                                            .equals(List.of("m0", "m1", "m2")));
+                }
+            }
+        } finally {
+            members.forEach(Server::close);
+        }
+    }
+}

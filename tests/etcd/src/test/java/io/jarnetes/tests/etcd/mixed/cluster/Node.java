@@ -1,0 +1,74 @@
+package io.jarnetes.tests.etcd.mixed.cluster;
+
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member of the cluster: its name, data directory and two URLs, and the running program, if any.
+ */
+public final class Node {
+    private final String name;
+    private final Path folder;
+    private final String clientUrl;
+    private final String peerUrl;
+    private Implementation implementation;
+    private @Nullable Running running;
+
+    Node(
+            String name,
+            Implementation implementation,
+            Path folder,
+            String clientUrl,
+            String peerUrl) {
+        this.name = name;
+        this.implementation = implementation;
+        this.folder = folder;
+        this.clientUrl = clientUrl;
+        this.peerUrl = peerUrl;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public Implementation implementation() {
+        return implementation;
+    }
+
+    public Path data() {
+        return folder.resolve(name);
+    }
+
+    public Path log() {
+        return folder.resolve(name + ".log");
+    }
+
+    public String clientUrl() {
+        return clientUrl;
+    }
+
+    public String peerUrl() {
+        return peerUrl;
+    }
+
+    void runs(Implementation whose, Running member) {
+        implementation = whose;
+        running = member;
+    }
+
+    boolean isRunning() {
+        return running != null && running.isAlive();
+    }
+
+    public Running running() {
+        if (running == null) {
+            throw new IllegalStateException("member " + name + " was not started");
+        }
+        return running;
+    }
+
+    @Override
+    public String toString() {
+        return name + " (" + implementation + ")";
+    }
+}

@@ -1,0 +1,7 @@
+/**
+ * Exchanges database files and WALs with upstream's programs.
+ */
+@NullMarked
+package io.jarnetes.tests.etcd.storage;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,109 @@
+package io.jarnetes.tests.lessons;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.jarnetes.tests.support.labs.Lesson;
+import io.jarnetes.tests.support.labs.LessonShell;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs the lessons of {@code docs/labs} without Docker: all commands of a page in one shell, as a
+ * reader would type them. Their output must match the page. {@code -Drewrite=true} writes it into
+ * the pages of all languages; {@code -Dlesson=02} selects one page.
+ */
+@Tag("lessons")
+public class LessonPlayTest {
+
+    private static final boolean REWRITE = Boolean.getBoolean("rewrite");
+    private static final long PATIENCE_NANOS = 10_000_000_000L;
+    private static final long LOOK_NANOS = 50_000_000;
+
+    /** The pages don't mention the ports of `up`, so the test adds flags for free ones. */
+    private static final String JARNETES =
+            """
+            #!/usr/bin/env bash
+            [ "${1:-}" != up ] || set -- up --ephemeral-ports "${@:2}"
+            PATH=${PATH#*:}
+            exec jarnetes "$@"
+            """;
+
+    @TempDir static Path home;
+
+    @BeforeAll
+    static void install() {
+        LessonShell.install(home.resolve("bin"));
+    }
+
+    static List<Path> pages() throws IOException {
+        return Lesson.chosen();
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void printsWhatThePageShows(Path page) throws IOException {
+        Lesson lesson = Lesson.read(page);
+        List<Lesson.Step> steps = lesson.steps();
+        List<List<String>> outputs = play(page, steps);
+        String shown = Lesson.plain(steps, steps.stream().map(Lesson.Step::output).toList());
+        String printed = Lesson.plain(steps, outputs);
+        if (!REWRITE) {
+            assertThat(printed).isEqualTo(shown);
+        } else if (!printed.equals(shown)) {
+            lesson.rewrite(outputs);
+            Path chinese = Lesson.CHINESE.resolve(page.getFileName());
+            if (Files.exists(chinese)) {
+                Lesson.read(chinese).rewrite(outputs);
+            }
+        }
+    }
+
+    private static List<List<String>> play(Path page, List<Lesson.Step> steps) throws IOException {
+        Path folder = Files.createDirectories(home.resolve(page.getFileName().toString()));
+        LessonShell shell;
+        if (REWRITE) {
+            // When rewriting, use the page's own ports: the width of tables and the IDs of members
+            // depend on them.
+            for (String port : LessonShell.PORTS) {
+                awaitFree(Integer.parseInt(port));
+            }
+            shell = LessonShell.onThePagesPorts(folder);
+        } else {
+            shell = LessonShell.onTestPorts(folder);
+        }
+        shell.program("member", Files.readString(Lesson.ENGLISH.resolve("member")));
+        shell.program("jarnetes", JARNETES);
+        try (LessonChecks checks = new LessonChecks(page)) {
+            return shell.type(checks.commands(steps), home.resolve("bin"), Map.of());
+        }
+    }
+
+    /** The programs of the previous page may take a moment to end. */
+    private static void awaitFree(int port) throws IOException {
+        long end = System.nanoTime() + PATIENCE_NANOS;
+        while (true) {
+            try (ServerSocket socket = new ServerSocket()) {
+                socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+                return;
+            } catch (BindException e) {
+                if (System.nanoTime() > end) {
+                    throw new IOException("rewriting a page needs its port " + port, e);
+                }
+                LockSupport.parkNanos(LOOK_NANOS);
+            }
+        }
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Plays the lessons of {@code docs/labs} without containers, and compares the output with the
+ * pages.
+ */
+@NullMarked
+package io.jarnetes.tests.lessons;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,182 @@
+package io.jarnetes.tests.packages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.jarnetes.tests.support.Bundle;
+import io.jarnetes.tests.support.Checkout;
+import io.jarnetes.tests.support.Tools;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The scripts in {@code hack/}, run on an existing build. */
+@Tag("scripts")
+class HackTest {
+
+    private static final Path HACK = Checkout.path("hack");
+
+    @TempDir Path dir;
+
+    private final Tools tools = Tools.ofEnv("export JARNETES_TEST=1");
+
+    /** For commands that would train caches, which the bundle's jar has already. */
+    private final Tools trained =
+            Tools.of(
+                            Bundle.find()
+                                    .map(bundle -> Map.of("JARNETES_JAR", bundle.jar().toString()))
+                                    .orElse(Map.of()))
+                    .patient();
+
+    @Test
+    void aSecondCallBuildsNothing() {
+        tools.ok(HACK + "/run version");
+        assertThat(tools.ok(HACK + "/run version 2>&1 >/dev/null")).isEmpty();
+        assertThat(tools.ok(HACK + "/run version 2>/dev/null")).startsWith("jarnetes ");
+    }
+
+    @Test
+    void envPrintsOneSentenceIfNothingRuns() {
+        Tools.Result result = tools.run("cd " + dir + " && " + HACK + "/run env");
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.output())
+                .startsWith("env: no control plane is ready on ")
+                .hasLineCount(1);
+    }
+
+    @Test
+    void theLaunchersReplaceUpstreamsPrograms() throws IOException {
+        Path bin = dir.resolve("bin");
+        trained.ok(HACK + "/install " + bin);
+        try (var files = Files.list(bin)) {
+            assertThat(files.map(file -> String.valueOf(file.getFileName())))
+                    .contains(
+                            "jarnetes",
+                            "etcd",
+                            "kube-apiserver",
+                            "kube-controller-manager",
+                            "kube-scheduler");
+        }
+        assertThat(tools.ok(bin + "/etcd --version")).startsWith("etcd Version: 3.");
+        String version = tools.ok(bin + "/kube-apiserver --version");
+        assertThat(version).matches("Kubernetes v1\\.36\\.\\d+\n");
+        assertThat(tools.ok(bin + "/kube-controller-manager --version")).isEqualTo(version);
+        assertThat(tools.ok(bin + "/kube-scheduler --version")).isEqualTo(version);
+        assertThat(tools.ok(bin + "/jarnetes version")).startsWith("jarnetes ");
+        assertThat(tools.run(bin + "/etcd --no-such-flag").output())
+                .contains("flag provided but not defined: -no-such-flag");
+    }
+
+    /** Help works without a build and without Java. */
+    @Test
+    void helpNeedsNoBuild() {
+        String bare = "env -i PATH=/usr/bin:/bin JARNETES_JAR=/none " + HACK;
+        assertThat(tools.ok(bare + "/run --help"))
+                .contains("\nUsage: " + HACK + "/run COMMAND [FLAGS] ")
+                .isEqualTo(tools.ok(bare + "/run help"));
+        assertThat(tools.run(bare + "/run status").output())
+                .isEqualTo(
+                        "status: nothing is built, so no control plane runs here; start one with "
+                                + HACK
+                                + "/run\n");
+    }
+
+    @Test
+    void messagesNameTheLauncher() {
+        assertThat(trained.run(HACK + "/run --nodes x").output())
+                .isEqualTo("up: --nodes x: must be a whole number, 0 or more\n");
+        assertThat(tools.run("cd " + HACK + " && ./run frobnicate").output())
+                .isEqualTo("./run: unknown command \"frobnicate\"; `./run --help` lists them\n");
+    }
+
+    /** There is no locale under systemd and cron, and in containers. */
+    @Test
+    void nonAsciiNamesWorkWithoutALocale() throws IOException {
+        Path folder = Files.createDirectories(dir.resolve("Dürer's data"));
+        String bare = "cd \"" + folder + "\" && env -u LANG -u LC_ALL -u LC_CTYPE ";
+        assertThat(tools.ok(bare + HACK + "/run up --print-commands --data-dir=größe"))
+                .contains("Dürer'\\''s data/größe/etcd-1");
+        tools.ok(bare + HACK + "/run pki init --out=größe");
+        assertThat(folder.resolve("größe/ca.crt")).exists();
+    }
+
+    /** The data of labs may belong to other users. */
+    @Test
+    void theBuildIgnoresUnreadableFolders() throws IOException {
+        Path hidden = Files.createDirectories(dir.resolve("lab/member"));
+        Path jar = Files.writeString(dir.resolve("j.jar"), "jar");
+        Files.setPosixFilePermissions(hidden, PosixFilePermissions.fromString("---------"));
+        String drop =
+                "root".equals(System.getProperty("user.name"))
+                        ? "setpriv --bounding-set=-all --inh-caps=-all "
+                        : "";
+        assertThat(
+                        tools.run(
+                                        drop
+                                                + "bash -c 'top=%s; . %s/lib/build; sources_newer %s'"
+                                                        .formatted(dir, HACK, jar))
+                                .output())
+                .isEmpty();
+        Files.setPosixFilePermissions(hidden, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    /** As after {@code cp -p}, or after unpacking an older version over the sources. */
+    @Test
+    void aChangedSourceIsBuiltWhateverItsDate() throws IOException {
+        Path source = Files.createDirectories(dir.resolve("m/src/main")).resolve("A.java");
+        Path classes = dir.resolve("m/target/classes");
+        String build =
+                """
+                top=%s; . %s/lib/build
+                need_maven() { :; }
+                maven() { echo jar > "$jar"; }
+                build_jar\
+                """
+                        .formatted(dir, HACK);
+        Files.writeString(source, "one");
+        assertThat(tools.ok(build)).contains("building for the first time");
+        Files.createDirectories(classes);
+        Files.setLastModifiedTime(source, FileTime.fromMillis(20_000));
+        assertThat(tools.ok(build)).isEmpty();
+        Files.writeString(source, "two");
+        Files.setLastModifiedTime(source, FileTime.fromMillis(10_000));
+        assertThat(tools.ok(build)).contains("the sources have changed");
+        assertThat(classes).doesNotExist();
+        Files.delete(source);
+        assertThat(tools.ok(build)).contains("the sources have changed");
+    }
+
+    @Test
+    void aFailedBuildShowsItsErrors() {
+        String build =
+                """
+                top=%s; . %s/lib/build
+                need_maven() { :; }
+                maven() { printf '%%s\\n' '[INFO] Building base 1 [2/18]' '[INFO] x' '[ERROR] A.java'; false; }
+                build_jar\
+                """;
+        Tools.Result result = tools.run(build.formatted(dir, HACK));
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.output())
+                .contains("module 2 of 18: base\n[ERROR] A.java\njarnetes: the build has failed");
+    }
+
+    /**
+     * Any thread may run out of memory, even one that all others wait for, so the whole process
+     * must end. The message goes to the log.
+     */
+    @Test
+    void aProgramThatRunsOutOfMemoryEnds() {
+        for (String word : List.of("up", "etcd", "kube-apiserver")) {
+            String flags = "top=%s/..; . %s/lib/build; flags_for %s; printf '%%s ' ${flags[@]}";
+            assertThat(tools.ok(flags.formatted(HACK, HACK, word)))
+                    .contains("-XX:+ExitOnOutOfMemoryError", "-XX:+DisplayVMOutputToStderr");
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Crash tests: writers in separate processes that are killed. */
+package io.jarnetes.tests.simulation.crash;

@@ -1,0 +1,193 @@
+package io.jarnetes.tests.support.labs;
+
+import io.jarnetes.tests.support.Checkout;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A page of {@code docs/labs}: text and {@code console} blocks. In these, a command follows {@code
+ * $ }, its further lines follow {@code > }, and its output comes after it.
+ */
+public final class Lesson {
+
+    public static final Path ENGLISH = Checkout.path("docs/labs");
+    public static final Path CHINESE = ENGLISH.resolve("zh-TW");
+
+    private static final String BEGIN = "```console";
+
+    /**
+     * Marks blocks that are only for Docker Compose. Their commands and output are tested only
+     * there.
+     */
+    private static final String BEGIN_DOCKER = "```console docker";
+
+    private static final String SHELL = "```sh";
+    private static final String END = "```";
+    private static final String PROMPT = "$ ";
+    private static final String MORE = "> ";
+
+    private final Path file;
+    private final List<String> lines;
+
+    /**
+     * A command and the lines that it prints.
+     *
+     * @param at the index of its first line on the page
+     * @param length of the command, in lines
+     */
+    public record Step(int at, int length, String command, List<String> output) {}
+
+    private Lesson(Path file, List<String> lines) {
+        this.file = file;
+        this.lines = lines;
+    }
+
+    public static Lesson read(Path file) throws IOException {
+        return new Lesson(file, Files.readAllLines(file));
+    }
+
+    /** The pages of a folder, in order. */
+    static List<Path> pages(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(file -> file.getFileName().toString().matches("\\d\\d-.*\\.md"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** The chosen pages that need no worker. */
+    public static List<Path> chosen() throws IOException {
+        return named().stream().filter(page -> !needsWorkers(page)).toList();
+    }
+
+    /** The chosen pages that run real Pods. */
+    public static List<Path> chosenWithWorkers() throws IOException {
+        return named().stream().filter(Lesson::needsWorkers).toList();
+    }
+
+    private static boolean needsWorkers(Path page) {
+        try {
+            return Files.readString(page).contains("This lesson needs Docker Compose.");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The name of the first lab that the page starts. */
+    public String lab() {
+        String cd = "cd compose/";
+        return lines.stream()
+                .filter(line -> line.startsWith(cd))
+                .findFirst()
+                .orElseThrow()
+                .substring(cd.length());
+    }
+
+    /** The pages whose names begin with the value of {@code -Dlesson}; all pages without it. */
+    private static List<Path> named() throws IOException {
+        String wanted = System.getProperty("lesson", "");
+        return pages(ENGLISH).stream()
+                .filter(page -> page.getFileName().toString().startsWith(wanted))
+                .toList();
+    }
+
+    /** Commands and outputs as text, without the parts that differ between runs. */
+    public static String plain(List<Step> steps, List<List<String>> outputs) {
+        List<String> lines = new ArrayList<>();
+        for (int i = 0; i < steps.size(); i++) {
+            lines.add(PROMPT + steps.get(i).command());
+            lines.addAll(Varying.plain(outputs.get(i)));
+        }
+        return String.join("\n", lines);
+    }
+
+    /**
+     * The steps for Docker Compose: the {@code sh} blocks, and all {@code console} blocks but those
+     * that the page introduces with "Without Docker".
+     */
+    public List<Step> stepsWithContainers() {
+        List<Step> steps = new ArrayList<>();
+        int from = 0;
+        for (int i = 0; i < lines.size(); i++) {
+            if (lines.get(i).equals(SHELL)) {
+                int end = i + 1 + lines.subList(i + 1, lines.size()).indexOf(END);
+                // The page doesn't show Docker's own progress messages.
+                String command =
+                        "{\n%s\n} >/dev/null 2>&1"
+                                .formatted(String.join("\n", lines.subList(i + 1, end)));
+                steps.add(new Step(i + 1, end - i - 1, command, List.of()));
+            } else if (lines.get(i).startsWith("Without Docker")) {
+                steps.addAll(steps(from, i, true));
+                from = i + lines.subList(i, lines.size()).indexOf(END) + 1;
+            }
+        }
+        steps.addAll(steps(from, lines.size(), true));
+        steps.sort(Comparator.comparingInt(Step::at));
+        return steps;
+    }
+
+    /** The commands of all {@code console} blocks, except those that need Docker. */
+    public List<Step> steps() {
+        return steps(0, lines.size(), false);
+    }
+
+    private List<Step> steps(int from, int to, boolean docker) {
+        List<Step> steps = new ArrayList<>();
+        boolean inside = false;
+        for (int i = from; i < to; i++) {
+            String line = lines.get(i);
+            if (line.equals(inside ? END : BEGIN)
+                    || docker && !inside && line.equals(BEGIN_DOCKER)) {
+                inside = !inside;
+            } else if (inside && line.startsWith(PROMPT)) {
+                StringBuilder command = new StringBuilder(line.substring(PROMPT.length()));
+                int next = i + 1;
+                while (lines.get(next).startsWith(MORE)) {
+                    command.append('\n').append(lines.get(next).substring(MORE.length()));
+                    next++;
+                }
+                steps.add(new Step(i, next - i, command.toString(), new ArrayList<>()));
+                i = next - 1;
+            } else if (inside) {
+                steps.getLast().output().add(line);
+            }
+        }
+        return steps;
+    }
+
+    /** The contents of all blocks, which are the same in all languages. */
+    List<String> blocks() {
+        List<String> blocks = new ArrayList<>();
+        boolean inside = false;
+        for (String line : lines) {
+            inside |= line.startsWith(BEGIN);
+            if (inside) {
+                blocks.add(line);
+            }
+            inside &= !line.equals(END);
+        }
+        return blocks;
+    }
+
+    /** Replaces the outputs on the page. */
+    public void rewrite(List<List<String>> outputs) throws IOException {
+        List<String> written = new ArrayList<>();
+        int copied = 0;
+        List<Step> steps = steps();
+        for (int i = 0; i < steps.size(); i++) {
+            Step step = steps.get(i);
+            int end = step.at() + step.length();
+            written.addAll(lines.subList(copied, end));
+            written.addAll(outputs.get(i));
+            copied = end + step.output().size();
+        }
+        written.addAll(lines.subList(copied, lines.size()));
+        Files.write(file, written);
+    }
+}

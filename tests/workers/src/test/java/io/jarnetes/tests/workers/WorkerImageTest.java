@@ -1,0 +1,87 @@
+package io.jarnetes.tests.workers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.jarnetes.tests.support.Checkout;
+import io.jarnetes.tests.support.Tools;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The scripts of {@code compose/worker}. */
+@Tag("workers")
+@ExtendWith(SharedLab.class)
+class WorkerImageTest {
+
+    private static final Path SOURCES = Checkout.path("compose/worker");
+
+    private static final String RELEASE =
+            """
+            mkdir -p kubernetes/node/bin out
+            touch kubernetes/node/bin/{kubeadm,kubectl,kubelet,kube-proxy,kube-log-runner}
+            tar -czf node.tar.gz kubernetes
+            echo "arm64 file://$PWD/node.tar.gz $(sha512sum < node.tar.gz | cut -c1-128)" > list
+            echo "amd64 file://$PWD/node.tar.gz $(sha512sum < list | cut -c1-128)" >> list
+            """;
+
+    private final Tools shell = Tools.of(Map.of("SOURCES", SOURCES.toString()));
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', join, may not create namespaces",
+        "-e POD_RANGE=10.200.0.0, join, POD_RANGE=10.200.0.0: must be a range",
+        "-e SERVICE_RANGE=0.0.0.0/0, manual, give Docker's network another subnet",
+        "-e OFFLINE=yes, routes, must be true or false",
+        "'', jion, worker COMMAND"
+    })
+    void aWrongStartIsExplained(String flags, String command, String message, WorkerLab lab) {
+        String run = "docker run --rm --network %s_default %s jarnetes-worker %s";
+        Tools.Result result = shell.run(run.formatted(lab.folder().getFileName(), flags, command));
+        assertThat(result.output()).contains(message);
+        assertThat(result.status()).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10.200.255.0/24, 0",
+        "10.200.0.0/16, 0",
+        "10.201.0.0/24, 1",
+        "10.200.0.0/15, 1",
+        "10.200.256.0/24, 1",
+        "default, 1",
+        "fd00::/64, 1"
+    })
+    void onlyPartsOfThePodRangeAreRouted(String range, int status) {
+        assertThat(shell.run(". \"$SOURCES/network\"; contains 10.200.0.0/16 " + range))
+                .isEqualTo(new Tools.Result("", status));
+    }
+
+    @Test
+    void onlyADownloadWithTheListedChecksumIsUnpacked(@TempDir Path folder) {
+        shell.ok("set -e; cd " + folder + "\n" + RELEASE);
+        String download = "cd " + folder + " && \"$SOURCES/download\" list %s out";
+
+        assertThat(shell.run(download.formatted("amd64")).output()).contains("the checksum");
+        assertThat(shell.run(download.formatted("s390x")).output()).contains("architecture s390x");
+        assertThat(folder.resolve("out")).isEmptyDirectory();
+
+        assertThat(shell.ok(download.formatted("arm64") + " && ls out").lines())
+                .containsExactlyInAnyOrder("kubeadm", "kubectl", "kubelet", "kube-proxy");
+    }
+
+    @Test
+    void usersDownloadTheVersionThatIsTested(WorkerLab lab) throws IOException {
+        String version = lab.compose("exec -T worker-1 kubeadm version -o short").strip();
+        String line = "(?m)^%1$s https://.*/%2$s/.*-%1$s.tar.gz [0-9a-f]{128}$";
+        assertThat(Files.readString(SOURCES.resolve("downloads.txt")))
+                .containsPattern(line.formatted("amd64", version))
+                .containsPattern(line.formatted("arm64", version));
+    }
+}
