@@ -58,6 +58,7 @@
     <module>tests</module>
     <module>tests/support</module>
     <module>tests/architecture</module>
+    <module>tests/smoke</module>
     <module>tests/simulation</module>
     <module>tests/workers</module>
     <module>tests/etcd</module>
@@ -86,15 +87,50 @@
       </build>
     </profile>
     <profile>
-      <!-- For hack/test, which builds once and then starts JUnit itself, in many JVMs side by side. -->
-      <id>suites</id>
-      <dependencies>
-        <dependency>
-          <groupId>org.junit.platform</groupId>
-          <artifactId>junit-platform-console</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
+      <!-- The second tier: every test with a tag. hack/test gets the programs that they need. -->
+      <id>integration</id>
+      <properties>
+        <groups>any()</groups>
+        <test.forks>${integration.forks}</test.forks>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- tests/architecture joins the modules' figures in one report. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.16</version>
+            <configuration>
+              <includes>
+                <include>io/jarnetes/**</include>
+              </includes>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>publish</id>
@@ -113,6 +149,24 @@
     <argLine/>
     <!-- Most tests end before a better compiler pays; whole simulations don't. -->
     <test.tiers>1</test.tiers>
+    <!-- The first tier. Tests with random inputs are in both tiers, with different seeds. -->
+    <groups>none() | random</groups>
+    <!-- How many JVMs run the tests of one module. A module may raise it for the second tier. -->
+    <test.forks>1</test.forks>
+    <integration.forks>1</integration.forks>
+    <!--
+      A test that hangs fails by its name, and the others go on. The tests of testing and of the
+      examples have no logger, and needn't be told so.
+    -->
+    <test.jvm>
+      -XX:TieredStopAtLevel=${test.tiers} -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -Xms512m
+      --enable-native-access=ALL-UNNAMED
+      -Djunit.jupiter.execution.timeout.default=15m
+      -Djunit.jupiter.execution.timeout.threaddump.enabled=true
+      -Dslf4j.internal.verbosity=ERROR
+      "-Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/tests/logging.properties"
+    </test.jvm>
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -536,17 +590,34 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>@{argLine} --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -XX:TieredStopAtLevel=${test.tiers}</argLine>
-            <trimStackTrace>true</trimStackTrace>
-            <systemPropertyVariables>
-              <!-- A test that hangs fails by its name, and the others go on. No machine is so slow. -->
-              <junit.jupiter.execution.timeout.default>15 m</junit.jupiter.execution.timeout.default>
-              <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
-              <!-- The tests of testing and of the examples have no logger, and needn't be told so. -->
-              <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
-              <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/hack/lib/logging.properties</java.util.logging.config.file>
-            </systemPropertyVariables>
+            <argLine>@{argLine} ${test.jvm}</argLine>
+            <forkCount>${test.forks}</forkCount>
+            <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
+            <includes>
+              <include>**/*Test.java</include>
+            </includes>
           </configuration>
+        </plugin>
+        <plugin>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>3.6.1</version>
+          <configuration>
+            <argLine>@{argLine} ${test.jvm}</argLine>
+            <forkCount>${test.forks}</forkCount>
+            <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
+            <includes>
+              <include>**/*Test.java</include>
+            </includes>
+            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+          </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>integration-test</goal>
+                <goal>verify</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <!-- The parent isn't published, so the POM has to stand alone. -->
@@ -618,19 +689,6 @@
                 </bannedDependencies>
               </rules>
             </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
           </execution>
         </executions>
       </plugin>

@@ -8,6 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** The completion scripts; bash runs its own. */
 class CompletionCommandTest {
@@ -32,6 +34,7 @@ class CompletionCommandTest {
     }
 
     @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
     void bashCompletesCommandsAndTheirFlags() throws Exception {
         String script = script("bash");
         assertThat(script).contains("_jarnetes jarnetes hack/run\n");

@@ -7,6 +7,7 @@ import io.jarnetes.launcher.commands.EnvCommand;
 import io.jarnetes.launcher.commands.PkiCommand;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.tests.support.OpenSsl;
 import io.jarnetes.tests.support.TestPorts;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -237,7 +238,7 @@ class RefusalTest {
         Path certificate = dir.resolve("data/pki/admin.crt");
         Process openssl =
                 new ProcessBuilder(
-                                "openssl",
+                                OpenSsl.program(),
                                 "x509",
                                 "-in",
                                 "admin.crt",

@@ -14,12 +14,15 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * {@code up} as a service: its components are ready earlier than the whole, and must not report
  * that.
  */
+@EnabledOnOs(value = OS.LINUX, architectures = "amd64", disabledReason = "needs epoll")
 class UpNotificationTest {
 
     @TempDir Path dir;

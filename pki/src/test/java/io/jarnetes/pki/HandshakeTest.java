@@ -2,6 +2,7 @@ package io.jarnetes.pki;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.tests.support.OpenSsl;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -98,7 +99,7 @@ class HandshakeTest {
             List<String> command =
                     new ArrayList<>(
                             List.of(
-                                    "openssl",
+                                    OpenSsl.program(),
                                     "s_client",
                                     "-verify_return_error",
                                     "-brief",

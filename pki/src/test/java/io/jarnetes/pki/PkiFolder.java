@@ -2,6 +2,7 @@ package io.jarnetes.pki;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.tests.support.OpenSsl;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -18,18 +19,7 @@ public record PkiFolder(Path dir) {
 
     /** Runs openssl in this folder and returns its output; it must succeed. */
     public String openssl(String words) throws Exception {
-        List<String> command = new ArrayList<>(List.of("openssl"));
-        command.addAll(List.of(words.split(" ")));
-        Process process =
-                new ProcessBuilder(command)
-                        .directory(dir.toFile())
-                        .redirectErrorStream(true)
-                        .start();
-        try (InputStream out = process.getInputStream()) {
-            String text = new String(out.readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(process.waitFor()).as(command + "\n" + text).isZero();
-            return text;
-        }
+        return OpenSsl.run(dir, words);
     }
 
     /** The contents of all files, by their paths within the folder. */

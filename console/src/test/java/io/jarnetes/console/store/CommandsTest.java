@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class CommandsTest {
     private final Commands commands =
@@ -26,6 +28,7 @@ class CommandsTest {
     }
 
     @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
     void aShellPassesOnExactlyTheKey() throws IOException {
         String allBytes =
                 IntStream.range(1, 256).mapToObj(Character::toString).collect(Collectors.joining());

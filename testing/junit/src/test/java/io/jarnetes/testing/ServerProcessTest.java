@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Tests the communication with the process; a shell script takes its place. */
+@EnabledOnOs({OS.LINUX, OS.MAC})
 class ServerProcessTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

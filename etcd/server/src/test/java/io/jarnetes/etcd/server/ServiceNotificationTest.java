@@ -8,9 +8,12 @@ import io.jarnetes.tests.support.NotifySocket;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Units of {@code Type=notify}: systemd is told once the member serves clients. */
+@EnabledOnOs(value = OS.LINUX, architectures = "amd64", disabledReason = "needs epoll")
 class ServiceNotificationTest {
     @TempDir Path dir;
 

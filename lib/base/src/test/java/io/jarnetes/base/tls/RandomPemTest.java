@@ -14,9 +14,11 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Damaged PEM, and damaged DER inside of valid PEM. */
+@Tag("random")
 class RandomPemTest {
     private final String certificate = Pem.read(Path.of("src/test/testdata/example.crt"));
     private final List<KeyPair> pairs;

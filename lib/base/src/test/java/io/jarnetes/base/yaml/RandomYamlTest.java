@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.tests.support.RandomInput;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Damaged documents, and small ones that stand for a lot of work. */
+@Tag("random")
 class RandomYamlTest {
     private static final List<String> EXAMPLES =
             List.of(

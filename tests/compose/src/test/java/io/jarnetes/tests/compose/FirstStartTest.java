@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.labs.Student;
 import io.jarnetes.tests.support.labs.WorkshopPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;

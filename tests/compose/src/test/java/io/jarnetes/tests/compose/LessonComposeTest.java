@@ -6,6 +6,7 @@ import io.jarnetes.tests.lessons.LessonPlayTest;
 import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.labs.Lesson;
 import io.jarnetes.tests.support.labs.LessonShell;
+import io.jarnetes.tests.support.labs.Student;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,9 @@
 package io.jarnetes.tests.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,11 +14,28 @@ import java.util.List;
 /** Keys and certificates as people make them: with openssl. */
 public final class OpenSsl {
 
+    private static final boolean INSTALLED = isInstalled();
+
     private OpenSsl() {}
 
-    /** Runs openssl in a folder, with words that are separated by blanks. */
-    public static void run(Path folder, String words) throws Exception {
-        List<String> command = new ArrayList<>(List.of("openssl"));
+    /** The program's name. Skips the calling test on a machine without OpenSSL 3 or newer. */
+    public static String program() {
+        assumeTrue(INSTALLED, "this test needs OpenSSL 3 or newer");
+        return "openssl";
+    }
+
+    /** The openssl of macOS is LibreSSL, which lacks some of the flags. */
+    private static boolean isInstalled() {
+        try (InputStream out = new ProcessBuilder("openssl", "version").start().getInputStream()) {
+            return new String(out.readAllBytes(), StandardCharsets.UTF_8).matches("(?s)OpenSSL [3-9].*");
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /** Runs openssl in a folder, with words that are separated by blanks; returns its output. */
+    public static String run(Path folder, String words) throws Exception {
+        List<String> command = new ArrayList<>(List.of(program()));
         command.addAll(List.of(words.split(" ")));
         Process process =
                 new ProcessBuilder(command)
@@ -26,6 +45,7 @@ public final class OpenSsl {
         try (InputStream out = process.getInputStream()) {
             String text = new String(out.readAllBytes(), StandardCharsets.UTF_8);
             assertThat(process.waitFor()).as(text).isZero();
+            return text;
         }
     }
 

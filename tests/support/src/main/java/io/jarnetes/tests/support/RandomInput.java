@@ -27,8 +27,7 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
  *         .feedText(2_000, Selector::parse);
  * }</pre>
  *
- * <p>Input number N has the seed N, and {@code -Dseed=N} runs only that one. {@code -Dsample=all}
- * runs ten times as many. A failure lists the first seed of each different fault.
+ * <p>Each input has one of the {@link Seeds}, out of ten times as many. A failure lists the first seed of each different fault.
  */
 public final class RandomInput {
 
@@ -82,19 +81,17 @@ public final class RandomInput {
 
     /** Calls the parser with each input, all on one new thread. The parser may assert more. */
     public void feed(int count, ThrowingConsumer<byte[]> parser) {
-        Long only = Long.getLong("seed");
-        long first = only == null ? 1 : only;
-        long last = only == null ? Sample.rounds(name, count, 10 * count) : only;
-        supervise(Thread.ofPlatform().daemon().name(name).start(() -> run(first, last, parser)));
+        long[] seeds = Seeds.block(name, count, 10 * count).toArray();
+        supervise(Thread.ofPlatform().daemon().name(name).start(() -> run(seeds, parser)));
         if (!faults.isEmpty()) {
             List<String> lines = faults.values().stream().map(Throwable::getMessage).toList();
             throw new AssertionError(String.join("\n", lines), faults.values().iterator().next());
         }
     }
 
-    private void run(long first, long last, ThrowingConsumer<byte[]> parser) {
+    private void run(long[] seeds, ThrowingConsumer<byte[]> parser) {
         try {
-            for (long seed = first; seed <= last; seed++) {
+            for (long seed : seeds) {
                 byte[] input = generator.apply(new SplittableRandom(seed));
                 round = new Round(seed, input, threads.getCurrentThreadCpuTime());
                 check(input, parser);

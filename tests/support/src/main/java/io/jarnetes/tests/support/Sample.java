@@ -13,13 +13,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Chooses some of a slow test's cases by the seed in {@code -Dsample=SEED}. {@code hack/test} takes
- * the commit as the seed, so that all cases have their turn. Without a seed, or with {@code all},
- * every case runs.
+ * Chooses some of a slow test's cases by the seed in {@code -Dsample=SEED}. The second tier takes
+ * the commit as the seed, so that all cases have their turn. Without a seed the choice is always the
+ * same, and with {@code all} every case runs.
  */
 public final class Sample {
 
     private static final String ALL = "all";
+    private static final String FIXED = "";
 
     private Sample() {}
 
@@ -41,6 +42,19 @@ public final class Sample {
         return rounds;
     }
 
+    /** A number below the bound; 0 without a seed, and for {@code all}. */
+    static int choice(String name, int bound) {
+        return choice(seed(), name, bound);
+    }
+
+    static int choice(String seed, String name, int bound) {
+        return seed.equals(FIXED) || seed.equals(ALL) ? 0 : random(seed, name).nextInt(bound);
+    }
+
+    private static SplittableRandom random(String seed, String name) {
+        return new SplittableRandom((seed + "/" + name).hashCode());
+    }
+
     /** {@code hack/test} adds up the lines of this file for its summary. */
     private static void noteLeftOut(String name, int count) {
         String file = System.getProperty("sample.leftOut");
@@ -59,7 +73,7 @@ public final class Sample {
     }
 
     private static String seed() {
-        return System.getProperty("sample", ALL);
+        return System.getProperty("sample", FIXED);
     }
 
     static <T> List<T> of(String seed, String name, int size, List<T> cases) {
@@ -67,7 +81,7 @@ public final class Sample {
             return cases;
         }
         List<Integer> places = new ArrayList<>(IntStream.range(0, cases.size()).boxed().toList());
-        Collections.shuffle(places, new SplittableRandom((seed + "/" + name).hashCode()));
+        Collections.shuffle(places, random(seed, name));
         return places.stream().limit(size).sorted().map(cases::get).toList();
     }
 }

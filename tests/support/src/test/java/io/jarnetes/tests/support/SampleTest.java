@@ -31,4 +31,12 @@ class SampleTest {
         assertThat(chosen).containsExactlyInAnyOrderElementsOf(CASES);
         assertThat(Sample.of("all", "test", 4, CASES)).isEqualTo(CASES);
     }
+
+    @Test
+    void onlyASeedMovesTheBlockOfRandomInputs() {
+        assertThat(Sample.choice("", "test", 10)).isZero();
+        assertThat(Sample.choice("all", "test", 10)).isZero();
+        assertThat(IntStream.range(0, 100).map(seed -> Sample.choice("" + seed, "test", 10)))
+                .containsOnly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9);
+    }
 }

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the completion scripts in bash. */
@@ -36,6 +38,7 @@ class CompletionTest {
     }
 
     @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
     void completesCommandsFlagsAndValues() throws Exception {
         String script = etcdctl("bash");
         assertThat(offered(script, "etcdctl", "lea")).isEqualTo("lease");
@@ -47,6 +50,7 @@ class CompletionTest {
     }
 
     @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
     void completesEtcdutl() throws Exception {
         String script = Tool.ours("completion", "bash").ok().out();
         assertThat(offered(script, "etcdutl", "snapshot", "")).isEqualTo("restore status");

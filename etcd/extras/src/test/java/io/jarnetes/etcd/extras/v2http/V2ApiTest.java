@@ -44,7 +44,7 @@ class V2ApiTest {
 
     @TestFactory
     Stream<DynamicTest> transcripts() throws IOException {
-        return ApiTranscript.tests("etcd/extras", "etcd/extras", file -> {
+        return ApiTranscript.tests("etcd/extras", file -> {
             try (TestCluster cluster =
                     member(Files.createDirectory(dir.resolve(file.getFileName()))).startAll()) {
                 ApiTranscript.check(file, cluster);

@@ -23,9 +23,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The server with a client that sends {@link RandomFrames}. */
+@Tag("random")
 class ServerRandomFramesTest {
     @Test
     void everyCallEndsOnceAndEveryDisconnectIsExplained() {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.backend.BackendOptions;
 import io.jarnetes.etcd.storage.backend.MemoryFile;
-import io.jarnetes.etcd.storage.bbolt.Seeds;
+import io.jarnetes.tests.support.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.TestFactory;
  * of all possible ranges divide the keys into cells, and an operation on a range is allowed if it
  * is allowed in each of its cells.
  */
+@Tag("random")
 class AuthModelTest {
     private static final List<String> USERS = List.of("root", "u1", "u2", "u3");
     private static final List<String> ROLES = List.of("r1", "r2", "r3");

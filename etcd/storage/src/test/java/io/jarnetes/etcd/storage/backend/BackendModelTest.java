@@ -3,8 +3,8 @@ package io.jarnetes.etcd.storage.backend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.etcd.storage.bbolt.Options;
-import io.jarnetes.etcd.storage.bbolt.Seeds;
 import io.jarnetes.etcd.storage.disk.Disk;
+import io.jarnetes.tests.support.Seeds;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Compares a backend with plain maps, while changes are waiting, being written or committed. After
  * a crash at any point, it must equal the maps at the time when the last written batch was frozen.
  */
+@Tag("random")
 final class BackendModelTest {
     private static final int STEPS = 400;
     private static final int KEY_BYTES = 17;

@@ -8,6 +8,7 @@ import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.disk.DiskException;
 import io.jarnetes.etcd.storage.disk.FileLockedException;
 import io.jarnetes.etcd.storage.disk.MissingFileException;
+import io.jarnetes.tests.support.Seeds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Damaged, truncated and foreign files: each must cause an error that names the file, and nothing
  * worse.
  */
+@Tag("random")
 class DbDamageTest {
     private static final Options SMALL =
             Options.DEFAULTS

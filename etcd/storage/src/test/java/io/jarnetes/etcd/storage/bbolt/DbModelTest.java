@@ -3,17 +3,20 @@ package io.jarnetes.etcd.storage.bbolt;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.tests.support.PatchedClasses;
+import io.jarnetes.tests.support.Seeds;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares a Db with a model, also with a planted fault that the comparison must find. */
+@Tag("random")
 class DbModelTest {
     @TempDir Path directory;
 

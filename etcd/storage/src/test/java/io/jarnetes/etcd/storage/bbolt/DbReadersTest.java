@@ -3,6 +3,7 @@ package io.jarnetes.etcd.storage.bbolt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.etcd.storage.disk.Disk;
+import io.jarnetes.tests.support.Seeds;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Which pages readers of old versions block, and that all of them are reused once the readers are
  * gone.
  */
+@Tag("random")
 class DbReadersTest {
     private static final byte[] NAME = {'b'};
     private static final int KEYS = 200;

@@ -8,11 +8,13 @@ import io.jarnetes.etcd.storage.disk.DiskException;
 import io.jarnetes.etcd.storage.disk.FaultyDisk;
 import io.jarnetes.etcd.storage.disk.FaultyDisk.Fault;
 import io.jarnetes.etcd.storage.disk.SimulatedDisk;
+import io.jarnetes.tests.support.Seeds;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Power failures at every point of a commit: all acknowledged transactions must be there
  * completely.
  */
+@Tag("random")
 class DbSimulationTest {
     private static final Path DIRECTORY = Path.of("/simulated");
     private static final Path FILE = DIRECTORY.resolve("db");

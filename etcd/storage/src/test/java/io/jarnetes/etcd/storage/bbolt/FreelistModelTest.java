@@ -2,6 +2,7 @@ package io.jarnetes.etcd.storage.bbolt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.tests.support.Seeds;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -11,12 +12,14 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * Compares the freelist with sets of pages. After each begin, the free pages must be exactly those
  * that neither the newest version nor any version in use can reach.
  */
+@Tag("random")
 final class FreelistModelTest {
     private static final int TRANSACTIONS = 300;
     private static final int FIRST_PAGE = 2;

@@ -14,9 +14,11 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Files with damaged pages are checked, copied and changed. Only corruption may be reported. */
+@Tag("random")
 class RandomPagesTest {
     private static final int PAGE_BYTES = 512;
     private static final Path PATH = Path.of("/db");

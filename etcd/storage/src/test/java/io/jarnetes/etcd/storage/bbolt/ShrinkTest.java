@@ -3,6 +3,7 @@ package io.jarnetes.etcd.storage.bbolt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.etcd.storage.disk.Disk;
+import io.jarnetes.tests.support.Seeds;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Trees that grow by splits and are emptied by merges, in rising, falling or no order: at the end
  * no page is lost, and on the way no other pair is.
  */
+@Tag("random")
 final class ShrinkTest {
     private static final byte[] NAME = {'b'};
     private static final int MOST_KEYS = 3_000;

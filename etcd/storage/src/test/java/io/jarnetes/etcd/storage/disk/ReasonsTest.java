@@ -8,6 +8,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class ReasonsTest {
@@ -24,6 +26,7 @@ class ReasonsTest {
 
     /** Uses /dev/full, on which every write fails like on a full disk. */
     @Test
+    @EnabledOnOs(OS.LINUX)
     void ofAFullDisk() {
         try (DiskFile full = Disk.real().open(Path.of("/dev/full"), OpenMode.WRITE)) {
             assertThatThrownBy(() -> full.write(ByteBuffer.allocate(1), 0))

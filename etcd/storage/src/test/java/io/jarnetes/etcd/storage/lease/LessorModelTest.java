@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.backend.BackendOptions;
 import io.jarnetes.etcd.storage.backend.MemoryFile;
-import io.jarnetes.etcd.storage.bbolt.Seeds;
+import io.jarnetes.tests.support.Seeds;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -17,12 +17,14 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * Compares random requests, passing time and changes of the leader with a model that is a plain
  * list.
  */
+@Tag("random")
 class LessorModelTest {
     private static final long MIN_TTL = 2;
     private static final long CHECKPOINT_SECONDS = 300;

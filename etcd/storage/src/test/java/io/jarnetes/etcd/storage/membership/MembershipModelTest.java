@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.backend.BackendOptions;
 import io.jarnetes.etcd.storage.backend.MemoryFile;
-import io.jarnetes.etcd.storage.bbolt.Seeds;
+import io.jarnetes.tests.support.Seeds;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,12 +17,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * Compares random membership changes and restarts with a map. Each change is validated first, like
  * when an entry is applied.
  */
+@Tag("random")
 class MembershipModelTest {
     private static final int MAX_LEARNERS = 2;
 

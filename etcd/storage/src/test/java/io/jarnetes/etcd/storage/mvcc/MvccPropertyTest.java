@@ -12,6 +12,7 @@ import io.jarnetes.etcd.storage.mvcc.kv.Event;
 import io.jarnetes.etcd.storage.mvcc.kv.KeyRange;
 import io.jarnetes.etcd.storage.mvcc.kv.KeyValue;
 import io.jarnetes.etcd.storage.mvcc.watch.WatchResponse;
+import io.jarnetes.tests.support.Seeds;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,20 +22,20 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * Compares random requests, compactions, commits and restarts with a model; the seed is the test's
  * name, and {@code -Dseed=N} replays one.
  */
+@Tag("random")
 class MvccPropertyTest {
     private static final int STEPS = 400;
 
     @TestFactory
     Stream<DynamicTest> seeds() {
-        Long only = Long.getLong("seed");
-        LongStream seeds = only == null ? LongStream.rangeClosed(1, 60) : LongStream.of(only);
-        return seeds.mapToObj(seed -> dynamicTest("seed " + seed, () -> new Run(seed).run()));
+        return Seeds.of(60, seed -> new Run(seed).run());
     }
 
     private static final class Run {

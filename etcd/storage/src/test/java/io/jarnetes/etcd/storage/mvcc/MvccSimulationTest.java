@@ -9,11 +9,11 @@ import io.jarnetes.etcd.storage.backend.BackendOptions;
 import io.jarnetes.etcd.storage.backend.FaultyFile;
 import io.jarnetes.etcd.storage.backend.MemoryFile;
 import io.jarnetes.etcd.storage.bbolt.Options;
-import io.jarnetes.etcd.storage.bbolt.Seeds;
 import io.jarnetes.etcd.storage.disk.DiskException;
 import io.jarnetes.etcd.storage.disk.SimulatedDisk;
 import io.jarnetes.etcd.storage.lease.Lessor;
 import io.jarnetes.etcd.storage.mvcc.kv.KeyRange;
+import io.jarnetes.tests.support.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * synced entries after the file's consistent index are applied, and the store must equal one that
  * never failed.
  */
+@Tag("random")
 class MvccSimulationTest {
     private static final Path DIRECTORY = Path.of("/simulated");
     private static final Path FILE = DIRECTORY.resolve("db");

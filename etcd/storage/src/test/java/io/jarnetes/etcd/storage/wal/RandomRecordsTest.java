@@ -15,9 +15,11 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Segments with damaged frames, and with damaged records whose CRC is right. */
+@Tag("random")
 class RandomRecordsTest {
     private static final HexFormat HEX = HexFormat.of();
     private static final ConfState MEMBERS =

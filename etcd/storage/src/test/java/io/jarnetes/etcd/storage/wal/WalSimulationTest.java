@@ -3,12 +3,12 @@ package io.jarnetes.etcd.storage.wal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.etcd.raft.message.Entry;
-import io.jarnetes.etcd.storage.bbolt.Seeds;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.disk.DiskException;
 import io.jarnetes.etcd.storage.disk.FaultyDisk;
 import io.jarnetes.etcd.storage.disk.FaultyDisk.Fault;
 import io.jarnetes.etcd.storage.disk.SimulatedDisk;
+import io.jarnetes.tests.support.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Power failures at every point of an append or the start of a segment: everything acknowledged
  * must be there.
  */
+@Tag("random")
 class WalSimulationTest {
     private static final Path PARENT = Path.of("/simulated");
     private static final Path DIRECTORY = PARENT.resolve("wal");

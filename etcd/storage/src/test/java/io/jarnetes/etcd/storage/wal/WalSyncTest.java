@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When the log syncs, how much space it reserves, and what happens to old segments. */
@@ -74,6 +76,7 @@ class WalSyncTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
     void spaceIsReservedBeforeItIsWritten() throws Exception {
         Path log = directory.resolve("wal");
         try (Wal wal = Wal.create(disk, log, WalModel.METADATA, LARGE)) {

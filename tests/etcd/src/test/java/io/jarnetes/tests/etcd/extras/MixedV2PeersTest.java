@@ -3,13 +3,13 @@ package io.jarnetes.tests.etcd.extras;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.etcd.extras.EtcdExtras;
-import io.jarnetes.tests.etcd.mixed.Seeds;
 import io.jarnetes.tests.etcd.mixed.cluster.Cluster;
 import io.jarnetes.tests.etcd.mixed.cluster.Implementation;
 import io.jarnetes.tests.etcd.mixed.cluster.Node;
 import io.jarnetes.tests.etcd.mixed.cluster.Settings;
 import io.jarnetes.tests.etcd.mixed.cluster.Upstream;
 import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.Seeds;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

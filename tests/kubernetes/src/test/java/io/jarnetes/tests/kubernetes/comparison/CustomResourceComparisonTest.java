@@ -2,6 +2,7 @@ package io.jarnetes.tests.kubernetes.comparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.tests.support.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +26,7 @@ class CustomResourceComparisonTest {
         Differences differences = new Differences(GENERATOR);
         // All definitions first, because upstream delays creates for two seconds after each.
         List<CustomResourceRound> defined = new ArrayList<>();
-        List<Long> seeds = Seeds.of(GENERATOR, 8, 100);
+        List<Long> seeds = Seeds.block(GENERATOR, 8, 100).boxed().toList();
         for (long seed : seeds) {
             CustomResourceRound round = new CustomResourceRound(servers, differences, seed);
             if (round.define()) {

@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.server.ServedClient.Reply;
 import io.jarnetes.apiserver.server.formats.StringFormats;
 import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
+import io.jarnetes.tests.support.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +77,7 @@ class FormatsComparisonTest {
         servers.create(
                 PATH,
                 "{\"apiVersion\":\"formats.example.com/v1\",\"kind\":\"Probe\",\"metadata\":{\"name\":\"a\"}}");
-        for (long seed : Seeds.of("formats", 2, 40)) {
+        for (long seed : Seeds.block("formats", 2, 40).toArray()) {
             EdgeValues values = new EdgeValues(cases.get("values"), new SplittableRandom(seed));
             for (Probe probe : probes) {
                 compare(seed, probe, items(probe, values));

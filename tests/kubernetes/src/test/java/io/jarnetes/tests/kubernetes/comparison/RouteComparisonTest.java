@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.server.ServedClient;
 import io.jarnetes.apiserver.server.ServedClient.Reply;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.tests.kubernetes.comparison.RouteCases.Request;
+import io.jarnetes.tests.support.Seeds;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,7 @@ class RouteComparisonTest {
     @Test
     void generatedRequestsHaveUpstreamsEffect() throws Exception {
         RouteWorld.define(servers);
-        for (long seed : Seeds.of("routes", 3, 30)) {
+        for (long seed : Seeds.block("routes", 3, 30).toArray()) {
             round(seed);
         }
         differences.assertNone();

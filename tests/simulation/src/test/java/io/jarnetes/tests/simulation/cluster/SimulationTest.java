@@ -19,14 +19,15 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Simulated clusters from seeds. {@code -Dsimulation.seeds=N} sets their number; {@code
  * hack/simulate} runs more of them, and replays single ones.
  */
-@Tag("simulation")
 final class SimulationTest {
     private static final long SEEDS = 3000;
     private static final long SEEDS_A_TEST = 250;
+    private static final long FIRST_TIER_SEEDS = 40;
     private static final long MAX_SEEDS_TO_FIND_A_FAULT = 200;
     private static final int WORKERS = 2;
 
     @TestFactory
+    @Tag("simulation")
     Stream<DynamicTest> seeds() {
         long count = Long.getLong("simulation.seeds", SEEDS);
         LongStream blocks = LongStream.range(0, (count + SEEDS_A_TEST - 1) / SEEDS_A_TEST);
@@ -35,14 +36,23 @@ final class SimulationTest {
                 .map(first -> DynamicTest.dynamicTest("seeds from " + first, () -> some(first)));
     }
 
-    private static void some(long first) {
-        Seeds seeds = Seeds.of(PlantedFault.NONE, first, SEEDS_A_TEST);
+    @Test
+    void aFewSeeds() {
+        assertThat(run(0, FIRST_TIER_SEEDS).writes()).isGreaterThan(FIRST_TIER_SEEDS * 100);
+    }
+
+    private static Seeds.Total run(long first, long count) {
+        Seeds seeds = Seeds.of(PlantedFault.NONE, first, count);
         Seeds.Failure failure = seeds.run(WORKERS);
         if (failure != null) {
             throw new AssertionError(failure.text(), failure.cause());
         }
+        return seeds.total();
+    }
+
+    private static void some(long first) {
         // Runs in which nothing happens prove nothing.
-        Seeds.Total total = seeds.total();
+        Seeds.Total total = run(first, SEEDS_A_TEST);
         assertThat(total.writes()).isGreaterThan(SEEDS_A_TEST * 100);
         assertThat(total.reads()).isGreaterThan(SEEDS_A_TEST * 50);
         assertThat(total.events()).isGreaterThan(SEEDS_A_TEST * 100);
@@ -88,6 +98,7 @@ final class SimulationTest {
      * commits in this way.
      */
     @Test
+    @Tag("simulation")
     void patchedLeadersCommitEntriesOfOldTerms() {
         LongFunction<Report> patched = PlantedFault.COMMIT_OLD_TERM.runner();
         assertThat(
@@ -106,6 +117,7 @@ final class SimulationTest {
 
     /** The checks work: every planted fault is found, and its seed reproduces the failure. */
     @ParameterizedTest
+    @Tag("simulation")
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void plantedFaultsAreFound(PlantedFault fault) {
         Seeds.Failure found = Seeds.of(fault, 0, MAX_SEEDS_TO_FIND_A_FAULT).run(WORKERS);

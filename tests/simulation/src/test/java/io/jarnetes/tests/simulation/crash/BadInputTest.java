@@ -11,7 +11,6 @@ import io.jarnetes.etcd.storage.auth.TokenProviders;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.bbolt.Db;
 import io.jarnetes.etcd.storage.bbolt.Options;
-import io.jarnetes.etcd.storage.bbolt.Seeds;
 import io.jarnetes.etcd.storage.disk.CorruptFileException;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.disk.DiskException;
@@ -21,6 +20,7 @@ import io.jarnetes.etcd.storage.snap.Snapshotter;
 import io.jarnetes.etcd.storage.wal.Wal;
 import io.jarnetes.etcd.storage.wal.WalOptions;
 import io.jarnetes.etcd.storage.wal.WalSnapshot;
+import io.jarnetes.tests.support.Seeds;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.management.ManagementFactory;
@@ -37,6 +37,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
  * It must not hang, must not allocate memory for sizes that a damaged file claims, and must leave
  * every file unchanged.
  */
+@Tag("random")
 class BadInputTest {
     private static final int CASES = 40;
     private static final Duration LONGEST = Duration.ofSeconds(20);

@@ -2,8 +2,8 @@ package io.jarnetes.tests.simulation.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.etcd.storage.bbolt.Seeds;
 import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.Seeds;
 import java.util.EnumSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -15,15 +15,13 @@ import org.junit.jupiter.api.TestFactory;
  * its own and received snapshots, compactions, defragmentations. Everything that was acknowledged
  * must be there afterwards.
  */
-@Tag("crash")
 class MemberSimulationTest {
     private static final int SEEDS = 3;
 
     @TestFactory
+    @Tag("crash")
     Stream<DynamicTest> aCrashAtEveryPoint() {
-        Stream<DynamicTest> seeds =
-                Seeds.of(
-                        SEEDS,
+        return Seeds.of("points", 1, SEEDS,
                         seed -> {
                             Scenario whole =
                                     new Scenario(seed, Scenario.Plant.NONE, Scenario.SOUND_DISK);
@@ -36,10 +34,10 @@ class MemberSimulationTest {
                                         .run(point);
                             }
                         });
-        return Sample.of("points", 1, seeds);
     }
 
     @TestFactory
+    @Tag("random")
     Stream<DynamicTest> crashAfterCrash() {
         return Seeds.of(20, seed -> Scenario.crashAfterCrash(seed, 12));
     }

@@ -6,6 +6,7 @@ import io.jarnetes.etcd.storage.bbolt.Db;
 import io.jarnetes.etcd.storage.bbolt.Options;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,13 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A process that writes log, snapshots and database under load is killed at random instants, again
  * and again; after each kill, everything that it reported as being on disk must be there undamaged.
  */
-@Tag("crash")
 class StorageCrashTest {
-    /**
-     * How many writers are killed while writing; those killed during their start aren't counted.
-     */
-    private static final int KILLS = Integer.getInteger("kills", Sample.rounds("kills", 120, 320));
-
     private static final int DIRECTORIES = 2;
     private static final long LONGEST_LIFE_NANOS = 120_000_000;
     private static final long LONGEST_BIRTH_NANOS = 400_000_000;
@@ -36,8 +31,21 @@ class StorageCrashTest {
     private final Disk disk = Disk.real();
 
     @Test
-    void acknowledgedWritesSurviveAKill() throws Exception {
-        long seed = Long.getLong("seed", System.nanoTime());
+    void acknowledgedWritesSurviveAFewKills() {
+        Seeds.run(seed -> killWriters(10, seed));
+    }
+
+    @Test
+    @Tag("crash")
+    void acknowledgedWritesSurviveAKill() {
+        int kills = Integer.getInteger("kills", Sample.rounds("kills", 120, 320));
+        Seeds.run(seed -> killWriters(kills, seed));
+    }
+
+    /**
+     * @param kills of writers that are writing; those killed during their start aren't counted
+     */
+    private void killWriters(int kills, long seed) throws Exception {
         WriterProcess writer = WriterProcess.prepare(folder);
         try (ExecutorService threads = Executors.newFixedThreadPool(DIRECTORIES)) {
             List<Future<?>> work = new ArrayList<>();
@@ -46,7 +54,7 @@ class StorageCrashTest {
                 Random random = new Random(seed + i);
                 work.add(
                         threads.submit(() -> {
-                            kill(writer, data, random, "seed " + seed);
+                            kill(writer, data, random, kills / DIRECTORIES);
                             return null;
                         }));
             }
@@ -56,16 +64,16 @@ class StorageCrashTest {
         }
     }
 
-    private void kill(WriterProcess writer, Path data, Random random, String name)
+    private void kill(WriterProcess writer, Path data, Random random, int times)
             throws Exception {
         Reference reference = new Reference();
         long committed = 0;
-        for (int kills = 0; kills < KILLS / DIRECTORIES; ) {
+        for (int kills = 0; kills < times; ) {
             boolean fromBirth = random.nextInt(8) == 0;
             long life = random.nextLong(fromBirth ? LONGEST_BIRTH_NANOS : LONGEST_LIFE_NANOS);
             WriterProcess.LastWords words = writer.liveAndDie(data, life, fromBirth);
             committed = Math.max(committed, words.committed());
-            committed = check(data, words.logged(), committed, reference, name + ", kill " + kills);
+            committed = check(data, words.logged(), committed, reference, "kill " + kills);
             kills += words.logged() > 0 ? 1 : 0;
         }
     }

@@ -2,7 +2,6 @@ package io.jarnetes.tests.support.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.tests.compose.Student;
 import io.jarnetes.tests.support.Bundle;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.TestPorts;

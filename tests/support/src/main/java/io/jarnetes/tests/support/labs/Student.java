@@ -1,10 +1,8 @@
-package io.jarnetes.tests.compose;
+package io.jarnetes.tests.support.labs;
 
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.UpstreamPrograms;
-import io.jarnetes.tests.support.labs.Lesson;
-import io.jarnetes.tests.support.labs.WorkshopPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +76,7 @@ public final class Student implements AutoCloseable {
     /**
      * @param home an empty folder
      */
-    static Student onLinux(Path home) throws IOException {
+    public static Student onLinux(Path home) throws IOException {
         return new Student(home, "", "");
     }
 
@@ -86,7 +84,7 @@ public final class Student implements AutoCloseable {
      * A student whose clone is the worst that Windows can make: no symbolic links, no executable
      * bits, and CRLF in all files, as if git hadn't read {@code .gitattributes}.
      */
-    static Student onWindows(Path home) throws IOException {
+    public static Student onWindows(Path home) throws IOException {
         Student student =
                 new Student(
                         home,
@@ -97,7 +95,7 @@ public final class Student implements AutoCloseable {
     }
 
     /** Gives the student Jarnetes' programs, {@code member} and kubectl on the host. */
-    Student withTools() {
+    public Student withTools() {
         Tools.of(Map.of())
                 .patient()
                 .ok(PROGRAMS.formatted(TOP, home, UpstreamPrograms.path("kubectl/usr/bin/kubectl")));
@@ -105,7 +103,7 @@ public final class Student implements AutoCloseable {
     }
 
     /** Publishes the labs at these ports. */
-    Student with(WorkshopPorts ports) {
+    public Student with(WorkshopPorts ports) {
         variables.putAll(ports.variables());
         return this;
     }
@@ -128,12 +126,12 @@ public final class Student implements AutoCloseable {
     }
 
     /** Runs a command at the top of the clone; it must succeed. */
-    String ok(String command) {
+    public String ok(String command) {
         return tools(command).ok(typed());
     }
 
     /** Repeats a command until its output contains a text. */
-    String until(String command, String wanted) {
+    public String until(String command, String wanted) {
         return tools(command).until(typed(), output -> output.contains(wanted));
     }
 
@@ -149,12 +147,12 @@ public final class Student implements AutoCloseable {
     }
 
     /** The files in the clone that belong to somebody else, one a line. */
-    String foreignFiles() {
+    public String foreignFiles() {
         return ok("find . ! -user " + uid);
     }
 
     /** Stops all labs and deletes their data, as the lessons say. */
-    void startOver() {
+    public void startOver() {
         ok("docker compose run --rm -T start-over");
     }
 

@@ -1,0 +1,52 @@
+package io.jarnetes.tests.support;
+
+import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.function.ThrowingConsumer;
+
+/**
+ * The seeds of randomized tests. The first tier always begins at seed 1. With {@code
+ * -Dsample=SEED}, the {@link Sample} chooses another block of seeds, and {@code -Dsample=all} runs
+ * all blocks. {@code -Dseed=N} replays one seed, and {@code -Drounds=N} runs that many from there.
+ */
+public final class Seeds {
+
+    private static final int BLOCKS = 5;
+
+    private Seeds() {}
+
+    /** {@code count} tests, each with its seed in its name. */
+    public static Stream<DynamicTest> of(int count, LongConsumer test) {
+        return of("models", count, BLOCKS * count, test);
+    }
+
+    /** A test for each seed of {@link #block}. */
+    public static Stream<DynamicTest> of(String name, int count, int all, LongConsumer test) {
+        return block(name, count, all)
+                .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> test.accept(seed)));
+    }
+
+    /**
+     * {@code count} consecutive seeds out of 1 to {@code all}.
+     *
+     * @param name makes this choice independent of others
+     */
+    public static LongStream block(String name, int count, int all) {
+        Long given = Long.getLong("seed");
+        int rounds = Integer.getInteger("rounds", given == null ? Sample.rounds(name, count, all) : 1);
+        long first = given == null ? 1 + (long) count * Sample.choice(name, all / count) : given;
+        return LongStream.range(first, first + rounds);
+    }
+
+    /** Runs once, with any seed that the sample chooses. A failure names the seed. */
+    public static void run(ThrowingConsumer<Long> test) {
+        long seed = Long.getLong("seed", Sample.choice("run", Integer.MAX_VALUE));
+        try {
+            test.accept(seed);
+        } catch (Throwable e) {
+            throw new AssertionError("with -Dseed=" + seed + ": " + e.getMessage(), e);
+        }
+    }
+}
