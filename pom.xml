@@ -91,7 +91,6 @@
       <id>integration</id>
       <properties>
         <groups>any()</groups>
-        <test.forks>${integration.forks}</test.forks>
       </properties>
       <build>
         <plugins>
@@ -151,9 +150,9 @@
     <test.tiers>1</test.tiers>
     <!-- The first tier. Tests with random inputs are in both tiers, with different seeds. -->
     <groups>none() | random</groups>
-    <!-- How many JVMs run the tests of one module. A module may raise it for the second tier. -->
+    <!-- How many JVMs run the tests of one module. Those with the most tests take long.forks. -->
     <test.forks>1</test.forks>
-    <integration.forks>1</integration.forks>
+    <long.forks>2</long.forks>
     <!--
       A test that hangs fails by its name, and the others go on. The tests of testing and of the
       examples have no logger, and needn't be told so.

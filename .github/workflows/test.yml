@@ -37,7 +37,7 @@ jobs:
       - run: hack/prepare
         env:
           HOME: /root
-      - run: hack/test ${SAMPLE:+--sample "$SAMPLE"}
+      - run: hack/test --all ${SAMPLE:+--sample "$SAMPLE"}
         env:
           HOME: /root
           SAMPLE: ${{ inputs.sample }}
@@ -45,4 +45,6 @@ jobs:
         if: failure()
         with:
           name: test-reports
-          path: target/tests
+          path: |
+            target/tests
+            **/target/*-reports

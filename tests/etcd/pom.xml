@@ -12,6 +12,10 @@
   <artifactId>tests-etcd</artifactId>
   <description>Our etcd, etcdctl and etcdutl beside upstream's.</description>
 
+  <properties>
+    <test.forks>${long.forks}</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.jarnetes</groupId>

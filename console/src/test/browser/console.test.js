@@ -10,7 +10,7 @@ import { openWorkshop } from "./support/workshop.js";
 
 const workshop = await openWorkshop();
 
-// One flat suite, as hack/test adds up the counts of all suites. Raft's faults come last.
+// Raft's faults come last.
 describe("the console in Chromium", () => {
   after(workshop.close);
   for (const scenarios of [ripple, registry, lessons, shell, access, standalone, raft])

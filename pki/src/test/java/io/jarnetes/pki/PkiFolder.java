@@ -1,15 +1,9 @@
 package io.jarnetes.pki;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.jarnetes.tests.support.OpenSsl;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;

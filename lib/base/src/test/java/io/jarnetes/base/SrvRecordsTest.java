@@ -22,7 +22,9 @@ class SrvRecordsTest {
     @Test
     void aDomainWithoutRecordsIsAnError() throws IOException {
         try (DnsServer dns = new DnsServer("_other", List.of())) {
-            assertThatThrownBy(() -> new SrvRecords(dns.provider()).servers("etcd-client", "b", "example.com"))
+            assertThatThrownBy(() ->
+                            new SrvRecords(dns.provider())
+                                    .servers("etcd-client", "b", "example.com"))
                     .hasMessage(
                             "dns lookup errors: lookup _etcd-client-ssl-b._tcp.example.com: no such"
                                     + " host and lookup _etcd-client-b._tcp.example.com: no such"

@@ -59,11 +59,23 @@ class EtcdCredentialsTest {
                                         Duration.ofSeconds(2),
                                         Duration.ofSeconds(2),
                                         List.of())));
-        assertThat(Handshake.between(alloc -> Tls.serverHandler(etcd, alloc), client, "localhost").client()).isEqualTo("CN=one");
+        assertThat(
+                        Handshake.between(
+                                        alloc -> Tls.serverHandler(etcd, alloc),
+                                        client,
+                                        "localhost")
+                                .client())
+                .isEqualTo("CN=one");
         place("two");
         Eventually.until(
                 "the new certificate",
-                () -> Handshake.between(alloc -> Tls.serverHandler(etcd, alloc), client, "localhost").client().equals("CN=two"));
+                () ->
+                        Handshake.between(
+                                        alloc -> Tls.serverHandler(etcd, alloc),
+                                        client,
+                                        "localhost")
+                                .client()
+                                .equals("CN=two"));
     }
 
     private void place(String name) throws Exception {

@@ -14,6 +14,7 @@ import io.jarnetes.tests.support.RandomInput;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A damaged body is either refused, or becomes an object that can be stored and read again. */
+@Tag("random")
 class RandomBodiesTest {
     private static final ObjectNode POD =
             object(

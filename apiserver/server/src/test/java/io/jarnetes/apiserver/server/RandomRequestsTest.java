@@ -13,12 +13,14 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Damaged requests and WebSocket frames, sent to a whole server. */
 @Timeout(600)
+@Tag("random")
 class RandomRequestsTest {
 
     private static final List<String> HEADS =

@@ -59,10 +59,12 @@ class CertificateKindsTest {
         SslContext serving = Tls.server(server, authority, ClientAuth.REQUIRE, "h2", "http/1.1");
         SslContext dialling = Tls.client(client, authority, "h2", "http/1.1");
         try {
-            return Handshake.between(alloc -> Tls.serverHandler(serving, alloc), dialling, "localhost");
+            return Handshake.between(
+                    alloc -> Tls.serverHandler(serving, alloc), dialling, "localhost");
         } catch (ExecutionException e) {
             if (Tls.retryAfter(dialling, e)) {
-                return Handshake.between(alloc -> Tls.serverHandler(serving, alloc), dialling, "localhost");
+                return Handshake.between(
+                        alloc -> Tls.serverHandler(serving, alloc), dialling, "localhost");
             }
             throw e;
         }

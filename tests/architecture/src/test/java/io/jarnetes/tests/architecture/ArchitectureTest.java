@@ -20,7 +20,6 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.jarnetes.tests.support.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 

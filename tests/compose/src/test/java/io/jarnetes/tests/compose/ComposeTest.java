@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.tests.support.Tools;
+import io.jarnetes.tests.support.labs.Containers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.testcontainers.containers.BindMode;
 
 /**
  * The labs of {@code compose/} in real containers, with the real clients outside. {@code SeedsTest}
@@ -104,17 +106,11 @@ class ComposeTest {
         List<Integer> ports = TestPorts.take(4);
         List<Integer> members = ports.subList(0, 3);
         Path certs = Files.createDirectories(dir.resolve("certs"));
-        Lab.docker(
-                "run",
-                "--rm",
-                "--network=none",
-                "--user=" + Files.getAttribute(certs, "unix:uid"),
-                "--volume=" + certs + ":/certs",
-                Lab.IMAGE,
-                "pki",
-                "init",
-                "--out",
-                "/certs");
+        String owner = Files.getAttribute(certs, "unix:uid").toString();
+        Containers.ok(
+                Containers.of(Containers.IMAGE, "pki", "init", "--out", "/certs")
+                        .withFileSystemBind(certs.toString(), "/certs", BindMode.READ_WRITE)
+                        .withCreateContainerCmdModifier(create -> create.withUser(owner)));
         Map<String, String> env =
                 Map.of("CERTS", certs.toString(), "APISERVER_PORT", String.valueOf(ports.get(3)));
         try (Lab cluster = Lab.of("01-etcd-cluster", dir, memberPorts(members)).up();

@@ -2,8 +2,7 @@ package io.jarnetes.tests.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.tests.support.Tools;
-import java.util.Map;
+import io.jarnetes.tests.support.labs.Containers;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -12,12 +11,7 @@ import org.junit.jupiter.api.Test;
 class ImageScriptsTest {
 
     private static String inTheImage(String script) {
-        return Tools.of(Map.of("SCRIPT", script))
-                .patient()
-                .ok(
-                        "docker run --rm --network=none "
-                                + Lab.IMAGE
-                                + " bash -c \"exec 2>&1; $SCRIPT\"");
+        return Containers.ok(Containers.bash("exec 2>&1; " + script));
     }
 
     @Test

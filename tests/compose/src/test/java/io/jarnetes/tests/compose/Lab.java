@@ -3,6 +3,7 @@ package io.jarnetes.tests.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.Checkout;
+import io.jarnetes.tests.support.labs.Containers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -25,7 +26,6 @@ import org.testcontainers.containers.ComposeContainer;
  */
 final class Lab implements AutoCloseable {
 
-    static final String IMAGE = "jarnetes";
     private static final Path LABS = Checkout.path("compose");
 
     private final String name;
@@ -119,26 +119,9 @@ final class Lab implements AutoCloseable {
     @Override
     public void close() {
         compose.stop();
-        if (!Files.exists(folder)) {
-            return;
+        if (Files.exists(folder)) {
+            Containers.empty(folder);
         }
-        remove(folder);
-    }
-
-    /**
-     * Removes a folder that contains files of the containers' root user, which the tests can't
-     * delete themselves.
-     */
-    static void remove(Path folder) {
-        docker(
-                "run",
-                "--rm",
-                "--network=none",
-                "--volume=" + folder.getParent() + ":/labs",
-                "--entrypoint=/bin/rm",
-                IMAGE,
-                "-rf",
-                "/labs/" + folder.getFileName());
     }
 
     /** Runs a docker command, which must succeed, and returns its output. */

@@ -2,7 +2,6 @@ package io.jarnetes.tests.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.tests.lessons.LessonPlayTest;
 import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.labs.Lesson;
 import io.jarnetes.tests.support.labs.LessonShell;
@@ -22,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs the lessons of {@code docs/labs} with Docker Compose, as an ordinary user, one after another
- * in one clone. {@link LessonPlayTest} runs them without Docker, and the same commands must print
+ * in one clone. {@code LessonPlayTest} runs them without Docker, and the same commands must print
  * the same. {@code -Dlesson=02} selects one page.
  */
 @Tag("containers")

@@ -2,8 +2,9 @@ package io.jarnetes.tests.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.tests.support.Tools;
+import com.github.dockerjava.api.model.HealthCheck;
 import io.jarnetes.tests.support.UpstreamPrograms;
+import io.jarnetes.tests.support.labs.Containers;
 import io.jarnetes.tests.support.labs.LessonShell;
 import io.jarnetes.tests.support.labs.SeedPlayer;
 import io.jarnetes.tests.support.labs.TypedShell;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.testcontainers.containers.GenericContainer;
 
 /**
  * Runs the commands of five texts that teach etcd, in order, with our programs and the labs of
@@ -30,22 +32,17 @@ class SeedsTest {
     /** Leaves out the data that a user's own runs of the labs have created. */
     private static final String COPY =
             """
-            cd %s && tar -C "$OLDPWD/../compose" --exclude=member --exclude=jarnetes-data \
+            cd %s && tar -C "$OLDPWD/../../compose" --exclude=member --exclude=jarnetes-data \
               --exclude='*.key' --exclude='*.crt' --exclude='*.csr' --exclude='*.kubeconfig' \
               --exclude='*.db' -c . | tar -x\
             """;
 
-    /**
-     * Stops labs before those whose networks they use. A container removes the files, because they
-     * belong to the containers' root user.
-     */
+    /** Stops labs before those whose networks they use. */
     private static final String REMOVE =
             """
             cd %s && for lab in 0[4-8]* */02* 02* */01* 0[0-3]* */00*; do
               (cd $lab && CERTS=. docker compose down --volumes)
-            done
-            docker run --rm --network=none --volume="$PWD:/labs" --entrypoint=/bin/bash jarnetes \
-              -c 'rm -rf /labs/*'\
+            done\
             """;
 
     /** The version that the texts describe. */
@@ -79,6 +76,7 @@ class SeedsTest {
                 SeedPlayer.play(name, shell, shell, ports);
             } finally {
                 shell.run(REMOVE.formatted(labs));
+                Containers.empty(labs);
             }
         }
     }
@@ -115,24 +113,27 @@ class SeedsTest {
     @ParameterizedTest
     @ValueSource(strings = {"three-members", "tour", "configured", "deep-dive"})
     void inOneContainer(String name) throws IOException {
-        String container =
-                Lab.docker(
-                        "run",
-                        "--detach",
-                        "--network=none",
-                        "--no-healthcheck",
-                        "--entrypoint=/usr/bin/sleep",
-                        Lab.IMAGE,
-                        "infinity");
-        String path = "PATH=/opt/jarnetes/bin:/usr/bin:/usr/sbin";
-        List<String> bash =
-                List.of("docker", "exec", "-i", container, "env", path, "bash", "--norc");
-        try (TypedShell shell = new TypedShell(bash, Map.of());
-                TypedShell host = new TypedShell(HOST, Map.of())) {
-            VERSION.forEach((variable, value) -> shell.run("export " + variable + "=" + value));
-            SeedPlayer.play(name, shell, host, WorkshopPorts.take());
-        } finally {
-            Lab.docker("rm", "--force", container);
+        try (GenericContainer<?> container = Containers.bash("exec sleep infinity")) {
+            container
+                    .withCreateContainerCmdModifier(create ->
+                            create.withHealthcheck(new HealthCheck().withTest(List.of("NONE"))))
+                    .start();
+            String path = "PATH=/opt/jarnetes/bin:/usr/bin:/usr/sbin";
+            List<String> bash =
+                    List.of(
+                            "docker",
+                            "exec",
+                            "-i",
+                            container.getContainerId(),
+                            "env",
+                            path,
+                            "bash",
+                            "--norc");
+            try (TypedShell shell = new TypedShell(bash, Map.of());
+                    TypedShell host = new TypedShell(HOST, Map.of())) {
+                VERSION.forEach((variable, value) -> shell.run("export " + variable + "=" + value));
+                SeedPlayer.play(name, shell, host, WorkshopPorts.take());
+            }
         }
     }
 }

@@ -138,7 +138,12 @@ class PackageTest {
                         .replace("</project>", packed + "</project>"));
         Files.writeString(sources.resolve("OperatorTest.java"), code("README.md", "java"));
         tools.ok(OTHERS.formatted(dir.resolve("m2")));
-        String maven = ". " + HACK + "/lib/java && need_java && need_maven && cd " + project;
+        // The project must find the runtime in its dependency, as users' projects do.
+        String maven =
+                "unset JARNETES_RUNTIME; . "
+                        + HACK
+                        + "/lib/java && need_java && need_maven && cd "
+                        + project;
         assertThat(tools.ok(maven + " && maven -Dmaven.repo.local=" + dir.resolve("m2") + " test"))
                 .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
         // Otherwise JUnit would warn about every link that leads out of its folder.

@@ -1,6 +1,4 @@
-/**
- * Runs the scripts in {@code hack}, and installs and uses the packages that they make.
- */
+/** Runs the scripts in {@code hack}, and installs and uses the packages that they make. */
 @NullMarked
 package io.jarnetes.tests.packages;
 

@@ -36,7 +36,6 @@ public final class Jar implements AutoCloseable {
      */
     public static Jar start(Path dir, List<String> prefix, List<String> flags, List<String> words)
             throws IOException {
-        Path output = Files.createTempFile(dir, "jar", ".out");
         List<String> command = new ArrayList<>(prefix);
         // Flags may pretend another system, on which the bundle's cache wasn't trained.
         command.addAll(
@@ -44,6 +43,20 @@ public final class Jar implements AutoCloseable {
                         ? JavaCommand.of(flags, MAIN)
                         : JavaCommand.fromClassPath(flags, MAIN));
         command.addAll(words);
+        return launch(dir, command);
+    }
+
+    /** Starts the jar that Maven has built, with {@code java -jar} and no flags. */
+    public static Jar startBuilt(Path dir, List<String> words) throws IOException {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of("-jar", Checkout.path("launcher/target/jarnetes.jar").toString()));
+        command.addAll(words);
+        return launch(dir, command);
+    }
+
+    private static Jar launch(Path dir, List<String> command) throws IOException {
+        Path output = Files.createTempFile(dir, "jar", ".out");
         ProcessBuilder builder =
                 new ProcessBuilder(command)
                         .directory(dir.toFile())

@@ -27,7 +27,8 @@ public final class OpenSsl {
     /** The openssl of macOS is LibreSSL, which lacks some of the flags. */
     private static boolean isInstalled() {
         try (InputStream out = new ProcessBuilder("openssl", "version").start().getInputStream()) {
-            return new String(out.readAllBytes(), StandardCharsets.UTF_8).matches("(?s)OpenSSL [3-9].*");
+            return new String(out.readAllBytes(), StandardCharsets.UTF_8)
+                    .matches("(?s)OpenSSL [3-9].*");
         } catch (IOException _) {
             return false;
         }

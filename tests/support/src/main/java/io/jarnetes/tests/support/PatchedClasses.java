@@ -14,7 +14,7 @@ import java.util.function.BiConsumer;
 /** Loads the storage classes a second time with one method changed, to plant a fault. */
 public final class PatchedClasses extends ClassLoader {
     private static final List<String> RELOADED =
- List.of("io.jarnetes.etcd.storage.", "io.jarnetes.tests.simulation.crash.");
+            List.of("io.jarnetes.etcd.storage.", "io.jarnetes.tests.simulation.crash.");
 
     private final String target;
     private final String method;

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
  *         .feedText(2_000, Selector::parse);
  * }</pre>
  *
- * <p>Each input has one of the {@link Seeds}, out of ten times as many. A failure lists the first seed of each different fault.
+ * <p>Each input has one of the {@link Seeds}, out of ten times as many. A failure lists the first
+ * seed of each different fault.
  */
 public final class RandomInput {
 

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * Chooses some of a slow test's cases by the seed in {@code -Dsample=SEED}. The second tier takes
- * the commit as the seed, so that all cases have their turn. Without a seed the choice is always the
- * same, and with {@code all} every case runs.
+ * the commit as the seed, so that all cases have their turn. Without a seed the choice is always
+ * the same, and with {@code all} every case runs.
  */
 public final class Sample {
 

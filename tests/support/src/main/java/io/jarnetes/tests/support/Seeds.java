@@ -35,7 +35,8 @@ public final class Seeds {
      */
     public static LongStream block(String name, int count, int all) {
         Long given = Long.getLong("seed");
-        int rounds = Integer.getInteger("rounds", given == null ? Sample.rounds(name, count, all) : 1);
+        int rounds =
+                Integer.getInteger("rounds", given == null ? Sample.rounds(name, count, all) : 1);
         long first = given == null ? 1 + (long) count * Sample.choice(name, all / count) : given;
         return LongStream.range(first, first + rounds);
     }

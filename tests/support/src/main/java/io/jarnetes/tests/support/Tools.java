@@ -53,6 +53,10 @@ public final class Tools {
         return tools;
     }
 
+    public Map<String, String> variables() {
+        return Map.copyOf(env);
+    }
+
     /** The same tools with a longer time limit, for commands that build something. */
     public Tools patient() {
         limit = Duration.ofMinutes(10);

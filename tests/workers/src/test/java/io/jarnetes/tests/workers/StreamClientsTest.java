@@ -2,7 +2,6 @@ package io.jarnetes.tests.workers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.UpstreamPrograms;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.jarnetes.tests.workers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.Tools;
+import io.jarnetes.tests.support.labs.Containers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.testcontainers.containers.GenericContainer;
 
 /** Breaks worker-2 or the control plane. After each test, the worker's Pod must answer again. */
 @Tag("workers")
@@ -109,19 +111,20 @@ class WorkerFailuresTest {
      * Docker hands out the lowest free address, so other containers take those up to the old one.
      */
     private void startAtAnotherAddress(String old) {
-        List<String> others = new ArrayList<>();
-        String run =
-                "docker run -d --network %s_default jarnetes-worker /bin/sleep 1h 2> /dev/null";
+        List<GenericContainer<?>> others = new ArrayList<>();
         try {
             do {
                 assertThat(others).hasSizeLessThan(10);
-                others.add(lab.tools().ok(run.formatted(lab.folder().getFileName())).strip());
+                others.add(
+                        Containers.of(Containers.WORKER_IMAGE, "/bin/sleep", "1h")
+                                .withNetworkMode(lab.network()));
+                others.getLast().start();
             } while (!lab.tools()
-                    .ok("docker exec " + others.getLast() + " hostname -i")
+                    .ok("docker exec " + others.getLast().getContainerId() + " hostname -i")
                     .equals(old));
         } finally {
             lab.compose("start worker-2");
-            lab.tools().ok("docker rm --force " + String.join(" ", others));
+            others.forEach(GenericContainer::close);
         }
     }
 

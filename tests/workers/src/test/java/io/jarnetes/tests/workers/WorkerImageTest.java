@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Tools;
+import io.jarnetes.tests.support.labs.Containers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.testcontainers.containers.GenericContainer;
 
 /** The scripts of {@code compose/worker}. */
 @Tag("workers")
@@ -36,14 +38,18 @@ class WorkerImageTest {
     @ParameterizedTest
     @CsvSource({
         "'', join, may not create namespaces",
-        "-e POD_RANGE=10.200.0.0, join, POD_RANGE=10.200.0.0: must be a range",
-        "-e SERVICE_RANGE=0.0.0.0/0, manual, give Docker's network another subnet",
-        "-e OFFLINE=yes, routes, must be true or false",
+        "POD_RANGE=10.200.0.0, join, POD_RANGE=10.200.0.0: must be a range",
+        "SERVICE_RANGE=0.0.0.0/0, manual, give Docker's network another subnet",
+        "OFFLINE=yes, routes, must be true or false",
         "'', jion, worker COMMAND"
     })
-    void aWrongStartIsExplained(String flags, String command, String message, WorkerLab lab) {
-        String run = "docker run --rm --network %s_default %s jarnetes-worker %s";
-        Tools.Result result = shell.run(run.formatted(lab.folder().getFileName(), flags, command));
+    void aWrongStartIsExplained(String variable, String command, String message, WorkerLab lab) {
+        GenericContainer<?> worker =
+                Containers.of(Containers.WORKER_IMAGE, command).withNetworkMode(lab.network());
+        if (!variable.isEmpty()) {
+            worker.withEnv(variable.split("=")[0], variable.split("=")[1]);
+        }
+        Tools.Result result = Containers.run(worker);
         assertThat(result.output()).contains(message);
         assertThat(result.status()).isOne();
     }

@@ -100,6 +100,11 @@ public final class WorkerLab implements AutoCloseable {
         return folder;
     }
 
+    /** The name of the lab's Docker network. */
+    public String network() {
+        return folder.getFileName() + "_default";
+    }
+
     public Path kubeconfig() {
         return folder.resolve("jarnetes-data/pki/admin.kubeconfig");
     }

@@ -1,6 +1,4 @@
-/**
- * Real workers: upstream's kubelet and runtime in containers, with our control plane.
- */
+/** Real workers: upstream's kubelet and runtime in containers, with our control plane. */
 @NullMarked
 package io.jarnetes.tests.workers;
 

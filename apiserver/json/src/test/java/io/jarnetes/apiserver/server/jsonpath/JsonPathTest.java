@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.tests.support.RandomInput;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,6 +56,7 @@ class JsonPathTest {
                 .hasMessage("a path may have at most 4096 characters");
     }
 
+    @Tag("random")
     @Test
     void randomPathsGiveValuesOrTheDocumentedError() {
         List<String> examples =

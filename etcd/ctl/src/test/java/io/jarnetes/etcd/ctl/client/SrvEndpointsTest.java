@@ -19,7 +19,9 @@ class SrvEndpointsTest {
     private List<String> find(boolean insecure) throws IOException {
         try (DnsServer dns = new DnsServer("_etcd-client", List.of(new Target("a.test", 2379)))) {
             return new SrvEndpoints("example.com", "", insecure)
-                    .find(new SrvRecords(dns.provider()), new PrintStream(said, true, StandardCharsets.UTF_8));
+                    .find(
+                            new SrvRecords(dns.provider()),
+                            new PrintStream(said, true, StandardCharsets.UTF_8));
         }
     }
 

@@ -3,8 +3,6 @@ package io.jarnetes.etcd.ctl.exchange;
 import io.jarnetes.etcd.server.program.Extras;
 import io.jarnetes.tests.support.JavaCommand;
 import io.jarnetes.tests.support.UpstreamPrograms;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 
 /**

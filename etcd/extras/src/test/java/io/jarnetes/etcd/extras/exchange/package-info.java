@@ -1,6 +1,4 @@
-/**
- * Replays labs that were recorded from upstream's programs.
- */
+/** Replays labs that were recorded from upstream's programs. */
 @NullMarked
 package io.jarnetes.etcd.extras.exchange;
 

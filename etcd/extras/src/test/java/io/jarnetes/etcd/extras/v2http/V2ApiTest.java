@@ -44,12 +44,15 @@ class V2ApiTest {
 
     @TestFactory
     Stream<DynamicTest> transcripts() throws IOException {
-        return ApiTranscript.tests("etcd/extras", file -> {
-            try (TestCluster cluster =
-                    member(Files.createDirectory(dir.resolve(file.getFileName()))).startAll()) {
-                ApiTranscript.check(file, cluster);
-            }
-        });
+        return ApiTranscript.tests(
+                "etcd/extras",
+                file -> {
+                    try (TestCluster cluster =
+                            member(Files.createDirectory(dir.resolve(file.getFileName())))
+                                    .startAll()) {
+                        ApiTranscript.check(file, cluster);
+                    }
+                });
     }
 
     @Test

@@ -1,6 +1,4 @@
-/**
- * Our client, against upstream's members.
- */
+/** Our client, against upstream's members. */
 @NullMarked
 package io.jarnetes.tests.etcd.client;
 

@@ -18,9 +18,9 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that upstream's members answer like the transcripts in {@code etcd/server}. With
- * {@code -Drewrite=true} the transcripts are written from their answers; a rewrite is committed
- * only by someone who can explain the difference.
+ * Checks that upstream's members answer like the transcripts in {@code etcd/server}. With {@code
+ * -Drewrite=true} the transcripts are written from their answers; a rewrite is committed only by
+ * someone who can explain the difference.
  */
 @Tag("etcd")
 public class ApiTranscriptPeersTest {

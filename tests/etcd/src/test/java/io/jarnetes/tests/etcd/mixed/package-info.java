@@ -8,4 +8,3 @@
 package io.jarnetes.tests.etcd.mixed;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With Debian's etcd and etcdctl 3.5.30. */
+/** With upstream's etcd and etcdctl 3.5.30. */
 @Tag("etcd")
 class EtcdPeersTest {
     @TempDir Path dir;

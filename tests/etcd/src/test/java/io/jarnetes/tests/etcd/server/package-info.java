@@ -1,6 +1,4 @@
-/**
- * Our members, asked by upstream's etcdctl.
- */
+/** Our members, asked by upstream's etcdctl. */
 @NullMarked
 package io.jarnetes.tests.etcd.server;
 

@@ -64,7 +64,8 @@ class ForeignFileTest {
         });
     }
 
-    private static void lines(@Nullable Bucket bucket, byte[] name, String above, List<String> lines) {
+    private static void lines(
+            @Nullable Bucket bucket, byte[] name, String above, List<String> lines) {
         assertThat(bucket).isNotNull();
         String path = above + "/" + HEX.formatHex(name);
         lines.add(path + " = " + Long.toUnsignedString(bucket.sequence()));

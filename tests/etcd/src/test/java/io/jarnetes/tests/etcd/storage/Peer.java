@@ -167,7 +167,8 @@ final class Peer implements AutoCloseable {
 
     /** Runs a program to its end and returns what it printed. */
     static String run(String version, String name, String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of(UpstreamPrograms.etcd(version, name).toString()));
+        List<String> command =
+                new ArrayList<>(List.of(UpstreamPrograms.etcd(version, name).toString()));
         command.addAll(List.of(arguments));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         process.getOutputStream().close();

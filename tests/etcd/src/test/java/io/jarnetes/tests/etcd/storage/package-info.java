@@ -1,6 +1,4 @@
-/**
- * Exchanges database files and WALs with upstream's programs.
- */
+/** Exchanges database files and WALs with upstream's programs. */
 @NullMarked
 package io.jarnetes.tests.etcd.storage;
 

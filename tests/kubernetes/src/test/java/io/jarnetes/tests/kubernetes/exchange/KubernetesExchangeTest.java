@@ -7,7 +7,6 @@ import static io.jarnetes.tests.kubernetes.exchange.UpstreamProgram.CONTROLLER_M
 import static io.jarnetes.tests.kubernetes.exchange.UpstreamProgram.SCHEDULER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.UpstreamPrograms;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package io.jarnetes.tests.kubernetes.exchange;
 
-import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.UpstreamPrograms;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,4 @@
-/**
- * Starts, stops and disturbs {@code up}, and runs our other commands against it.
- */
+/** Starts, stops and disturbs {@code up}, and runs our other commands against it. */
 @NullMarked
 package io.jarnetes.tests.kubernetes.up;
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PatchedClasses extends ClassLoader {
     private static final List<String> RELOADED =
- List.of("io.jarnetes.etcd.", "io.jarnetes.tests.simulation.");
+            List.of("io.jarnetes.etcd.", "io.jarnetes.tests.simulation.");
     private static final Set<String> SHARED =
             Set.of(Report.class.getName(), Happening.class.getName());
 

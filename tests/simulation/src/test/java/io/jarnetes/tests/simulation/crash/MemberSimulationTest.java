@@ -2,7 +2,6 @@ package io.jarnetes.tests.simulation.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.Seeds;
 import java.util.EnumSet;
 import java.util.stream.Stream;
@@ -21,19 +20,20 @@ class MemberSimulationTest {
     @TestFactory
     @Tag("crash")
     Stream<DynamicTest> aCrashAtEveryPoint() {
-        return Seeds.of("points", 1, SEEDS,
-                        seed -> {
-                            Scenario whole =
-                                    new Scenario(seed, Scenario.Plant.NONE, Scenario.SOUND_DISK);
-                            long points = whole.run(Long.MAX_VALUE);
-                            assertThat(whole.seen())
-                                    .as("the scenario of seed %d writes in all ways", seed)
-                                    .isEqualTo(EnumSet.allOf(Scenario.Kind.class));
-                            for (long point = 0; point < points; point++) {
-                                new Scenario(seed, Scenario.Plant.NONE, Scenario.SOUND_DISK)
-                                        .run(point);
-                            }
-                        });
+        return Seeds.of(
+                "points",
+                1,
+                SEEDS,
+                seed -> {
+                    Scenario whole = new Scenario(seed, Scenario.Plant.NONE, Scenario.SOUND_DISK);
+                    long points = whole.run(Long.MAX_VALUE);
+                    assertThat(whole.seen())
+                            .as("the scenario of seed %d writes in all ways", seed)
+                            .isEqualTo(EnumSet.allOf(Scenario.Kind.class));
+                    for (long point = 0; point < points; point++) {
+                        new Scenario(seed, Scenario.Plant.NONE, Scenario.SOUND_DISK).run(point);
+                    }
+                });
     }
 
     @TestFactory

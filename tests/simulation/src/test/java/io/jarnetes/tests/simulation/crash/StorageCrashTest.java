@@ -64,8 +64,7 @@ class StorageCrashTest {
         }
     }
 
-    private void kill(WriterProcess writer, Path data, Random random, int times)
-            throws Exception {
+    private void kill(WriterProcess writer, Path data, Random random, int times) throws Exception {
         Reference reference = new Reference();
         long committed = 0;
         for (int kills = 0; kills < times; ) {

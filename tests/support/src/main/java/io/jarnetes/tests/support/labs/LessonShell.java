@@ -88,13 +88,15 @@ public final class LessonShell {
      * @param programs the folder of Jarnetes' programs
      * @param variables to add to the environment
      */
-    public List<List<String>> type(List<String> commands, Path programs, Map<String, String> variables)
+    public List<List<String>> type(
+            List<String> commands, Path programs, Map<String, String> variables)
             throws IOException {
         return run(replaced(script(commands), ports), commands, "", programs, variables);
     }
 
     /** Like {@link #type}, for a student who begins at the top of their clone. */
-    public List<List<String>> typeOnTheHost(List<String> commands, Student student) throws IOException {
+    public List<List<String>> typeOnTheHost(List<String> commands, Student student)
+            throws IOException {
         return run(student, replaced(script(commands), ports), commands);
     }
 

@@ -98,7 +98,9 @@ public final class Student implements AutoCloseable {
     public Student withTools() {
         Tools.of(Map.of())
                 .patient()
-                .ok(PROGRAMS.formatted(TOP, home, UpstreamPrograms.path("kubectl/usr/bin/kubectl")));
+                .ok(
+                        PROGRAMS.formatted(
+                                TOP, home, UpstreamPrograms.path("kubectl/usr/bin/kubectl")));
         return this;
     }
 

@@ -38,7 +38,8 @@ public final class TypedShell implements AutoCloseable {
     /**
      * @param limitSeconds for each command
      */
-    public TypedShell(List<String> bash, Map<String, String> env, long limitSeconds) throws IOException {
+    public TypedShell(List<String> bash, Map<String, String> env, long limitSeconds)
+            throws IOException {
         this.limitSeconds = limitSeconds;
         ProcessBuilder builder = new ProcessBuilder(bash).redirectErrorStream(true);
         builder.environment().putAll(env);

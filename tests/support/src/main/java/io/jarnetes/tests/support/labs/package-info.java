@@ -1,6 +1,4 @@
-/**
- * Reads lessons and tutorials, and types their commands into a shell.
- */
+/** Reads lessons and tutorials, and types their commands into a shell. */
 @NullMarked
 package io.jarnetes.tests.support.labs;
 

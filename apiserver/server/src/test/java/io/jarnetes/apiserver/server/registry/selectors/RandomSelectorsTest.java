@@ -7,8 +7,10 @@ import io.jarnetes.kubemodel.syntax.SelectorException;
 import io.jarnetes.tests.support.RandomInput;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("random")
 class RandomSelectorsTest {
     private static final List<String> TOKENS =
             List.of("(", ")", ",", "!", "=", ">", " in ", "\\", "/", "a.", "9", "é");

@@ -1,7 +1,6 @@
 package io.jarnetes.tests.etcd.mixed.cluster;
 
 import io.jarnetes.tests.support.UpstreamPrograms;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
