@@ -17,6 +17,8 @@ RUN cd /src && grep -rlIZ "$(printf '\r')" . | xargs -0 -r sed -i 's/\r$//' \
  && find . -type f -exec chmod a-x {} + \
  && chmod -R u=rwX,go=rX . && chmod -R a+x hack compose/image docs/labs/member \
  && mv compose/image /lab && mv docs/labs/member /lab/
+# The commit stays out of the build, which would otherwise run again for every one.
+RUN cd /src && bash hack/lib/commit > /lab/commit && rm -rf .git
 
 FROM jdk AS build
 COPY --from=sources /src /src

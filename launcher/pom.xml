@@ -218,6 +218,7 @@
                 <argument>${project.basedir}/src/build/PrepareClasses.java</argument>
                 <argument>${project.build.directory}/shaded.jar</argument>
                 <argument>${project.build.directory}/jarnetes.jar</argument>
+                <argument>${project.basedir}/..</argument>
               </arguments>
             </configuration>
           </execution>

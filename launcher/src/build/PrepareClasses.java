@@ -23,6 +23,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Optional;
 import java.util.zip.ZipFile;
 
 /**
@@ -35,20 +36,24 @@ import java.util.zip.ZipFile;
  * <p>The jar ends with a digest of its contents, as the comment of the zip file. By that the
  * launchers know which start-up caches belong to it (see {@code hack/lib/flags}).
  *
- * <p>Run by the source launcher after shading: {@code java PrepareClasses.java SHADED JAR}. The new
- * jar replaces an older one atomically, because a control plane may be running from that: it
+ * <p>The jar also gets the commit of the checkout TOP, for {@code jarnetes version}.
+ *
+ * <p>Run by the source launcher after shading: {@code java PrepareClasses.java SHADED JAR TOP}. The
+ * new jar replaces an older one atomically, because a control plane may be running from that: it
  * continues to read the old file, while overwriting the file would make it miss classes.
  */
 final class PrepareClasses {
 
     private static final int OLDEST_CACHED = 50;
     private static final int JAVA_8 = 52;
+    private static final String COMMIT = "/io/jarnetes/launcher/commands/commit.txt";
 
     private PrepareClasses() {}
 
-    public static void main(String[] args) throws IOException, NoSuchAlgorithmException {
+    public static void main(String[] args)
+            throws IOException, NoSuchAlgorithmException, InterruptedException {
         Path jar = Path.of(args[0]).toAbsolutePath();
-        prepare(jar);
+        prepare(jar, Commit.of(Path.of(args[2])));
         appendDigest(jar);
         Path target = Path.of(args[1]);
         if (Files.exists(target) && Files.mismatch(jar, target) == -1) {
@@ -74,10 +79,13 @@ final class PrepareClasses {
         Files.write(jar, comment, StandardOpenOption.APPEND);
     }
 
-    private static void prepare(Path jar) throws IOException {
+    private static void prepare(Path jar, Optional<String> commit) throws IOException {
         try (URLClassLoader loader = new URLClassLoader(new java.net.URL[] {jar.toUri().toURL()});
                 FileSystem files =
                         FileSystems.newFileSystem(URI.create("jar:" + jar.toUri()), Map.of())) {
+            if (commit.isPresent()) {
+                Files.writeString(files.getPath(COMMIT), commit.get() + "\n");
+            }
             ClassFile classFile =
                     ClassFile.of(
                             ClassFile.StackMapsOption.GENERATE_STACK_MAPS,

@@ -39,7 +39,7 @@ class PackageTest {
         assertThat(tools.ok(bare + cached + "./jarnetes version")).contains("jarnetes-cli.aot");
         assertThat(tools.ok(bare + "./jarnetes version 2>&1"))
                 .startsWith("jarnetes ")
-                .hasLineCount(1);
+                .hasLineCount(2);
         // SRV and PTR look-ups load this module by name, and no start of `up` needs it.
         assertThat(tools.ok("'" + folder + "/java/bin/java' --list-modules"))
                 .contains("jdk.naming.dns@");

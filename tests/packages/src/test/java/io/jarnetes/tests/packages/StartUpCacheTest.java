@@ -106,7 +106,7 @@ class StartUpCacheTest {
         cache("j.aot");
         assertThat(tools.ok("JARNETES_JAR=%s %s/hack/run version".formatted(jar, TOP)))
                 .startsWith("jarnetes ")
-                .hasLineCount(1);
+                .hasLineCount(2);
     }
 
     @Test
