@@ -38,42 +38,44 @@
     <plugins>
       <!-- The schema comes from two published artifacts; nothing of theirs but it is shipped. -->
       <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>schema-sources</id>
-            <phase>generate-resources</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/artifacts</outputDirectory>
-              <stripVersion>true</stripVersion>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>io.kubernetes</groupId>
-                  <artifactId>client-java-proto</artifactId>
-                  <version>${kubernetes.java.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.kubernetes</groupId>
-                  <artifactId>client-java-proto</artifactId>
-                  <version>${kubernetes.java.version}</version>
-                  <classifier>sources</classifier>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.kubernetes</groupId>
-                  <artifactId>client-java-api</artifactId>
-                  <version>${kubernetes.java.version}</version>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
+        <dependencies>
+          <dependency>
+            <groupId>io.kubernetes</groupId>
+            <artifactId>client-java-proto</artifactId>
+            <version>${kubernetes.java.version}</version>
+            <exclusions>
+              <exclusion>
+                <groupId>*</groupId>
+                <artifactId>*</artifactId>
+              </exclusion>
+            </exclusions>
+          </dependency>
+          <dependency>
+            <groupId>io.kubernetes</groupId>
+            <artifactId>client-java-proto</artifactId>
+            <version>${kubernetes.java.version}</version>
+            <classifier>sources</classifier>
+            <exclusions>
+              <exclusion>
+                <groupId>*</groupId>
+                <artifactId>*</artifactId>
+              </exclusion>
+            </exclusions>
+          </dependency>
+          <dependency>
+            <groupId>io.kubernetes</groupId>
+            <artifactId>client-java-api</artifactId>
+            <version>${kubernetes.java.version}</version>
+            <exclusions>
+              <exclusion>
+                <groupId>*</groupId>
+                <artifactId>*</artifactId>
+              </exclusion>
+            </exclusions>
+          </dependency>
+        </dependencies>
         <executions>
           <execution>
             <id>schema</id>
@@ -84,10 +86,8 @@
             <configuration>
               <mainClass>io.jarnetes.apiserver.schema.generator.GenerateSchema</mainClass>
               <cleanupDaemonThreads>false</cleanupDaemonThreads>
+              <includePluginDependencies>true</includePluginDependencies>
               <arguments>
-                <argument>${project.build.directory}/artifacts/client-java-proto.jar</argument>
-                <argument>${project.build.directory}/artifacts/client-java-proto-sources.jar</argument>
-                <argument>${project.build.directory}/artifacts/client-java-api.jar</argument>
                 <argument>${project.build.outputDirectory}/io/jarnetes/apiserver/schema</argument>
               </arguments>
             </configuration>

@@ -8,6 +8,8 @@ import io.jarnetes.apiserver.schema.SchemaFormat;
 import io.jarnetes.apiserver.schema.generator.TypeBuilder.Built;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.JarURLConnection;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,8 +25,8 @@ import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Writes the schema resources: {@code GenerateSchema PROTO-JAR PROTO-SOURCES API-JAR FOLDER}. It
- * runs at build time only.
+ * Writes the schema resources: {@code GenerateSchema FOLDER}. It runs at build time only, with the
+ * jars that it reads on its class path.
  */
 public final class GenerateSchema {
     /** Packages whose API 1.36 no longer has, or whose objects no server stores. */
@@ -75,16 +77,13 @@ public final class GenerateSchema {
     private GenerateSchema() {}
 
     public static void main(String[] args) throws IOException {
-        if (args.length != 4) {
-            throw new IllegalArgumentException(
-                    "GenerateSchema wants PROTO-JAR PROTO-SOURCES API-JAR FOLDER, got "
-                            + args.length
-                            + " arguments");
+        if (args.length != 1) {
+            throw new IllegalArgumentException("usage: GenerateSchema FOLDER");
         }
-        Path folder = Files.createDirectories(Path.of(args[3]));
-        try (JarFile proto = new JarFile(args[0]);
-                JarFile sources = new JarFile(args[1]);
-                JarFile api = new JarFile(args[2])) {
+        Path folder = Files.createDirectories(Path.of(args[0]));
+        try (JarFile proto = jarWith("io/kubernetes/client/proto/V1.class");
+                JarFile sources = jarWith("io/kubernetes/client/proto/V1.java");
+                JarFile api = jarWith("io/kubernetes/client/openapi/models/V1Pod.class")) {
             Map<String, DescriptorProto> messages = ProtoReader.read(proto);
             messages.keySet().removeIf(GenerateSchema::isStale);
             Shapes shapes = Shapes.read();
@@ -92,6 +91,16 @@ public final class GenerateSchema {
             TypeBuilder builder = new TypeBuilder(join, CommentReader.read(sources), shapes);
             write(folder, types(join, builder));
         }
+    }
+
+    private static JarFile jarWith(String entry) throws IOException {
+        URL url = GenerateSchema.class.getResource("/" + entry);
+        if (url == null || !(url.openConnection() instanceof JarURLConnection connection)) {
+            throw new IOException("no jar on the class path contains " + entry);
+        }
+        // The caller closes the file, so it must not be a shared one.
+        connection.setUseCaches(false);
+        return connection.getJarFile();
     }
 
     private static boolean isStale(String message) {
