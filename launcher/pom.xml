@@ -56,17 +56,6 @@
       <groupId>io.jarnetes</groupId>
       <artifactId>console</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.jarnetes</groupId>
-      <artifactId>tests-support</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.jarnetes</groupId>
-      <artifactId>pki</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -215,35 +204,13 @@
             <configuration>
               <executable>${java.home}/bin/java</executable>
               <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
                 <argument>${project.basedir}/src/build/PrepareClasses.java</argument>
                 <argument>${project.build.directory}/shaded.jar</argument>
                 <argument>${project.build.directory}/jarnetes.jar</argument>
                 <argument>${project.basedir}/..</argument>
               </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>size-of-the-jar</id>
-            <phase>package</phase>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <rules>
-                <requireFilesSize>
-                  <files>
-                    <file>${project.build.directory}/jarnetes.jar</file>
-                  </files>
-                  <minsize>1000000</minsize>
-                  <maxsize>60000000</maxsize>
-                  <message>jarnetes.jar is to be one jar of at most 60 MB: see what the last change brought into it.</message>
-                </requireFilesSize>
-              </rules>
             </configuration>
           </execution>
         </executions>
@@ -260,4 +227,57 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Left out by -Dquick. The exec plugin would resolve the tests' dependencies too. -->
+      <id>checks</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.jarnetes</groupId>
+          <artifactId>tests-support</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.jarnetes</groupId>
+          <artifactId>pki</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>size-of-the-jar</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireFilesSize>
+                      <files>
+                        <file>${project.build.directory}/jarnetes.jar</file>
+                      </files>
+                      <minsize>1000000</minsize>
+                      <maxsize>60000000</maxsize>
+                      <message>jarnetes.jar is to be one jar of at most 60 MB: see what the last change brought into it.</message>
+                    </requireFilesSize>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
