@@ -1,6 +1,7 @@
 package io.jarnetes.tests.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.jarnetes.tests.support.Bundle;
 import io.jarnetes.tests.support.Checkout;
@@ -39,6 +40,29 @@ class HackTest {
         tools.ok(HACK + "/run version");
         assertThat(tools.ok(HACK + "/run version 2>&1 >/dev/null")).isEmpty();
         assertThat(tools.ok(HACK + "/run version 2>/dev/null")).startsWith("jarnetes ");
+    }
+
+    /** The jar may be older than the last commit, if that changed no source. */
+    @Test
+    void theVersionNamesACommitOfTheCheckout() {
+        assumeThat(HACK.resolveSibling(".git")).exists();
+        String line = tools.ok(HACK + "/run version 2>/dev/null").lines().toList().getLast();
+        assertThat(line).matches("commit [0-9a-f]{12,}(-dirty)?");
+        tools.ok("git -C %s cat-file commit %s".formatted(HACK, line.split("[ -]", -1)[1]));
+    }
+
+    @Test
+    void theImageFindsTheCommitWithoutGit() throws IOException {
+        String commit = "cd " + dir + " && " + HACK + "/lib/commit";
+        assertThat(tools.ok(commit)).isEqualTo("unknown\n");
+        Path heads = Files.createDirectories(dir.resolve(".git/refs/heads"));
+        Files.writeString(dir.resolve(".git/HEAD"), "a".repeat(40) + "\n");
+        assertThat(tools.ok(commit)).isEqualTo("aaaaaaaaaaaa\n");
+        Files.writeString(dir.resolve(".git/HEAD"), "ref: refs/heads/main\n");
+        Files.writeString(dir.resolve(".git/packed-refs"), "b".repeat(40) + " refs/heads/main\n");
+        assertThat(tools.ok(commit)).isEqualTo("bbbbbbbbbbbb\n");
+        Files.writeString(heads.resolve("main"), "c".repeat(40) + "\n");
+        assertThat(tools.ok(commit)).isEqualTo("cccccccccccc\n");
     }
 
     @Test
