@@ -213,7 +213,7 @@
     <test.tiers>1</test.tiers>
     <!-- The first tier. Tests with random inputs are in both tiers, with different seeds. -->
     <groups>none() | random</groups>
-    <!-- How many JVMs run the tests of one module. Those with the most tests take long.forks. -->
+    <!-- How many JVMs run the tests of one module. Those whose tests mostly wait take long.forks. -->
     <test.forks>1</test.forks>
     <long.forks>2</long.forks>
     <!--

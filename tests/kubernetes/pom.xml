@@ -12,10 +12,6 @@
   <artifactId>tests-kubernetes</artifactId>
   <description>Whole control planes, with upstream's clients and servers.</description>
 
-  <properties>
-    <test.forks>${long.forks}</test.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.jarnetes</groupId>

@@ -14,36 +14,56 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How {@code hack/test} chooses, runs and counts its jobs, in a small project. */
+/** How {@code hack/test} chooses, runs and counts tests, in a small project below our root POM. */
 @Tag("scripts")
 class TestRunTest {
 
-    private static final Path HACK = Checkout.path("hack");
+    private static final String POM =
+            """
+            <project>
+              <modelVersion>4.0.0</modelVersion>
+              <parent>%s<relativePath>..</relativePath></parent>
+              <artifactId>%s</artifactId>
+              <dependencies>%s</dependencies>
+            </project>
+            """;
 
     @TempDir Path dir;
 
     @BeforeEach
     void createProject() throws IOException {
-        write("pom.xml", "<module>low</module>\n<module>middle</module>\n<module>high</module>\n");
-        module("low", "library");
-        module("middle", "low");
-        module("high", "middle");
+        String root = Files.readString(Checkout.path("pom.xml"));
+        String modules = "<module>low</module>\n<module>middle</module>\n<module>high</module>\n";
+        write("pom.xml", root.replaceFirst("(?s)(?<=<modules>\n).*?(?=</modules>)", modules));
+        write(".gitignore", "target/\n");
+        String version = root.replaceFirst("(?s).*?(<version>.*?</version>).*", "$1");
+        module("low", "", version);
+        module("middle", "low", version);
+        module("high", "middle", version);
         Tools.Result result =
                 run(
                         """
-                        mkdir hack && cp -r %1$s/test %1$s/lib hack && git init -q && git add --all &&
+                        mkdir hack .mvn && cp -r %1$s/test %1$s/lib hack && git init -q && git add --all &&
                         git -c user.name=test -c user.email=test -c commit.gpgsign=false commit -q -m test
                         """
-                                .formatted(HACK));
+                                .formatted(Checkout.path("hack")));
         assertThat(result.status()).as(result.output()).isZero();
     }
 
-    private void module(String name, String uses) throws IOException {
+    private void module(String name, String uses, String version) throws IOException {
+        String ours = "<groupId>io.jarnetes</groupId><artifactId>%s</artifactId>" + version;
+        String dependency = "<dependency>" + ours.formatted(uses) + "</dependency>";
         write(
                 name + "/pom.xml",
-                "  <artifactId>%s</artifactId>\n      <artifactId>%s</artifactId>\n"
-                        .formatted(name, uses));
-        write(name + "/src/test/java/ATest.java", "");
+                POM.formatted(ours.formatted("jarnetes"), name, uses.isEmpty() ? "" : dependency));
+        test(name, "");
+    }
+
+    private void test(String module, String body) throws IOException {
+        write(
+                "%1$s/src/test/java/%1$s/ATest.java".formatted(module),
+                "package %s; class ATest { @org.junit.jupiter.api.Test void a() throws Exception { %s } }"
+                        .formatted(module, body));
     }
 
     private void write(String file, String text) throws IOException {
@@ -52,27 +72,17 @@ class TestRunTest {
     }
 
     private Tools.Result run(String script) {
-        return Tools.of(Map.of()).run("cd " + dir + "\n" + script);
+        return Tools.of(Map.of()).patient().run("cd " + dir + "\n" + script);
     }
 
     private List<String> affected() {
         return run("hack/test --list --changed | awk 'NF { print $2 }'").output().lines().toList();
     }
 
-    private Tools.Result runJobs(String jobs) {
-        return run(
-                """
-                . hack/lib/jobs; . hack/lib/suites; begin_jobs "$PWD/jobs"
-                %s
-                finish_jobs 2; print_totals "$(failed_jobs)"
-                """
-                        .formatted(jobs));
-    }
-
     @Test
     void aChangeAffectsItsModuleAndAllThatUseIt() throws IOException {
         assertThat(affected()).isEmpty();
-        write("middle/src/test/java/ATest.java", "changed");
+        test("middle", "int changed;");
         assertThat(affected()).containsExactly("middle");
         write("middle/src/main/java/New.java", "");
         assertThat(affected()).containsExactlyInAnyOrder("middle", "high");
@@ -96,73 +106,48 @@ class TestRunTest {
         assertThat(result.output()).contains("the tests of high with the tag \"forgotten\"");
     }
 
-    /** The two ends of the pipe only open together. */
     @Test
-    void jobsRunSideBySideAndAfterThoseThatTheyNeed() {
-        Tools.Result result =
-                runJobs(
-                        """
-                        mkfifo pipe
-                        add_job last 'reader absent?' cmp pom.xml copy
-                        add_job reader '' dd if=pipe of=copy
-                        add_job writer '' dd if=pom.xml of=pipe
-                        """);
-        assertThat(result.status()).as(result.output()).isZero();
-        assertThat(result.output()).contains("ok     last");
-    }
-
-    @Test
-    void aJobThatNeedsQuietWaitsForAllOthers() {
-        Tools.Result result =
-                runJobs(
-                        """
-                        add_job first '' true
-                        add_job second first true
-                        add_job lesson quiet test -f jobs/second/status
-                        """);
-        assertThat(result.status()).as(result.output()).isZero();
-    }
-
-    @Test
-    void quietJobsRunOnlyBesideEachOther() {
-        Tools.Result result =
-                runJobs(
-                        """
-                        mkfifo pipe
-                        add_job reader quiet dd if=pipe of=copy
-                        add_job loud '' test -f jobs/writer/status
-                        add_job writer quiet dd if=pom.xml of=pipe
-                        """);
-        assertThat(result.status()).as(result.output()).isZero();
-    }
-
-    @Test
-    void aFailedJobFailsTheRunAndTheJobsThatNeedIt() {
-        Tools.Result result =
-                runJobs(
-                        """
-                        add_job build '' sh -c 'echo the reason; exit 3'
-                        add_job tests build touch ran
-                        add_job other 'build?' true
-                        """);
+    void aFailedTestFailsTheRunButNotTheModulesAfterIt() throws IOException {
+        test("low", "throw new AssertionError(\"the reason\");");
+        test("high", "org.junit.jupiter.api.Assumptions.abort();");
+        Tools.Result result = run("hack/test");
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.output())
-                .contains("the reason", "ok     other", "failed jobs: build tests\n")
-                .endsWith("0 passed, 1 failed, 0 skipped\n");
-        assertThat(dir.resolve("ran")).doesNotExist();
+                .contains("the reason", "hack/test --integration runs them")
+                .endsWith("1 passed, 1 failed, 1 skipped\n");
+    }
+
+    @Test
+    void aJvmThatDiesFailsTheRun() throws IOException {
+        test("low", "Runtime.getRuntime().halt(0);");
+        Tools.Result result = run("hack/test --modules low");
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.output()).endsWith("0 passed, 1 failed, 0 skipped\n");
+    }
+
+    @Test
+    void theChosenTestsAreRepeatedUntilTheyFail() throws IOException {
+        test("low", "throw new AssertionError(\"not chosen\");");
+        test("middle", "java.nio.file.Files.createFile(java.nio.file.Path.of(\"only-once\"));");
+        Tools.Result result = run("hack/test --modules middle --repeat 3");
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.output())
+                .contains("round 2 of 3")
+                .doesNotContain("round 3", "not chosen")
+                .endsWith("1 passed, 1 failed, 0 skipped\n");
     }
 
     @Test
     void theLastLinesCountTestsAndCasesThatWereLeftOut() throws IOException {
-        write("TEST-a.xml", "<testsuite tests=\"10\" skipped=\"1\" failures=\"2\" errors=\"1\">\n");
+        String module = "[ERROR] Tests run: 10, Failures: 2, Errors: 1, Skipped: 1";
+        write("maven-unit.log", (module + ", Time elapsed: 1 s -- in a.ATest\n" + module + "\n").repeat(2));
         write("left-out", "3 ways\n4 lessons\n");
-        Tools.Result result =
-                runJobs("for j in a b; do add_job $j '' cp TEST-a.xml left-out jobs/$j; done");
+        Tools.Result result = run("logs=.; . hack/lib/report; print_totals");
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.output())
                 .endsWith(
                         """
-                        the sample left out 14 cases; --sample all runs them
+                        the sample left out 7 cases; --sample all runs them
                         12 passed, 6 failed, 2 skipped
                         """);
     }
