@@ -3,7 +3,7 @@ package io.jarnetes.scheduler;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
-import io.jarnetes.kubeclient.StoppedException;
+import io.jarnetes.kubeclient.Tasks;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.scheduler.framework.PodInfo;
@@ -25,9 +25,11 @@ final class Binder {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final ApiClient client;
+    private final Tasks bindings;
 
-    Binder(ApiClient client) {
+    Binder(ApiClient client, Tasks bindings) {
         this.client = client;
+        this.bindings = bindings;
     }
 
     /**
@@ -47,7 +49,7 @@ final class Binder {
                     throw e;
                 }
             }
-            sleep(pause);
+            bindings.backOff(pause);
             pause = pause.multipliedBy(2);
             pause = pause.compareTo(LAST_PAUSE) < 0 ? pause : LAST_PAUSE;
         }
@@ -80,15 +82,6 @@ final class Binder {
                     .map(found -> new Pod(found).nodeName())
                     .filter(found -> !found.isEmpty())
                     .orElseThrow(() -> e);
-        }
-    }
-
-    private static void sleep(Duration pause) {
-        try {
-            Thread.sleep(pause);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StoppedException();
         }
     }
 }

@@ -111,6 +111,7 @@ public final class Scheduler implements AutoCloseable {
             throws IOException {
         Watchdog.start();
         Scheduler scheduler = new Scheduler(config, time, log);
+        scheduler.supervisor.track(scheduler.queue);
         scheduler.main.start();
         scheduler.flusher.start();
         return scheduler;
@@ -122,6 +123,10 @@ public final class Scheduler implements AutoCloseable {
      */
     public CompletableFuture<Void> lost() {
         return lost;
+    }
+
+    Supervisor supervisor() {
+        return supervisor;
     }
 
     private void fatal(Throwable failure) {
@@ -186,11 +191,7 @@ public final class Scheduler implements AutoCloseable {
                             clock,
                             log,
                             supervisor);
-            informers.of(Resource.NODES).awaitSynced();
-            informers.of(Resource.PERSISTENT_VOLUME_CLAIMS).awaitSynced();
-            informers.of(Resource.PERSISTENT_VOLUMES).awaitSynced();
-            informers.of(Resource.STORAGE_CLASSES).awaitSynced();
-            informers.of(Resource.PODS).awaitSynced();
+            informers.awaitSynced();
             loop.run();
         } catch (StoppedException e) {
             // The scheduler was closed.

@@ -7,6 +7,7 @@ import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.EventRecorder;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.StoppedException;
+import io.jarnetes.kubeclient.Tasks;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.scheduler.framework.Diagnosis;
@@ -50,7 +51,7 @@ final class SchedulingLoop implements Runnable {
     private final EventRecorder events;
     private final RandomGenerator random;
     private final Log log;
-    private final Supervisor supervisor;
+    private final Tasks bindings;
     private int start;
 
     SchedulingLoop(
@@ -66,8 +67,9 @@ final class SchedulingLoop implements Runnable {
             Log log,
             Supervisor supervisor) {
         this.client = client;
-        this.binder = new Binder(client.withOwnLimit());
-        this.volumes = new VolumeBinder(client);
+        this.bindings = Tasks.of("bindings", supervisor);
+        this.binder = new Binder(client.withOwnLimit(), bindings);
+        this.volumes = new VolumeBinder(client, bindings);
         this.status = new PodStatus(client, pods, events, clock, log);
         this.pods = pods;
         this.cache = cache;
@@ -77,7 +79,6 @@ final class SchedulingLoop implements Runnable {
         this.events = events;
         this.random = random;
         this.log = log;
-        this.supervisor = supervisor;
     }
 
     @Override
@@ -132,8 +133,7 @@ final class SchedulingLoop implements Runnable {
                 queue.move(other -> other.pod().priority() <= pod.priority());
             }
             List<VolumeBinding.Choice> claims = VolumeBinding.unbound(pod, node, cluster);
-            Thread.ofVirtual()
-                    .start(supervisor.vital(() -> bind(queued, node.name(), claims, profile)));
+            bindings.start(() -> bind(queued, node.name(), claims, profile));
             return;
         }
         preempt(queued, placement.diagnosis(), profile, cluster);

@@ -3,7 +3,7 @@ package io.jarnetes.scheduler;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
-import io.jarnetes.kubeclient.StoppedException;
+import io.jarnetes.kubeclient.Tasks;
 import io.jarnetes.kubeclient.VolumeRules;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
@@ -23,9 +23,11 @@ final class VolumeBinder {
     private static final long LAST_POLL_MILLIS = 1000;
 
     private final ApiClient client;
+    private final Tasks bindings;
 
-    VolumeBinder(ApiClient client) {
+    VolumeBinder(ApiClient client, Tasks bindings) {
         this.client = client;
+        this.bindings = bindings;
     }
 
     /**
@@ -60,12 +62,7 @@ final class VolumeBinder {
             if (new PersistentVolumeClaim(KubeObject.of(client.get(path))).bound()) {
                 return;
             }
-            try {
-                Thread.sleep(poll);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new StoppedException();
-            }
+            bindings.backOff(Duration.ofMillis(poll));
             poll = Math.min(poll * 2, LAST_POLL_MILLIS);
         }
         throw ApiException.unreachable(

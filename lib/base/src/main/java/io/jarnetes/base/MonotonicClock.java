@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.function.LongSupplier;
 
 /**
  * A clock for durations. It runs on evenly when somebody sets the wall clock, so the difference of
@@ -12,11 +13,21 @@ import java.time.ZoneOffset;
  */
 public final class MonotonicClock extends Clock {
 
-    private final long origin = System.nanoTime();
+    private final LongSupplier nanoTime;
+    private final long origin;
+
+    public MonotonicClock() {
+        this(System::nanoTime);
+    }
+
+    MonotonicClock(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        this.origin = nanoTime.getAsLong();
+    }
 
     @Override
     public Instant instant() {
-        return Instant.EPOCH.plusNanos(System.nanoTime() - origin);
+        return Instant.EPOCH.plusNanos(nanoTime.getAsLong() - origin);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * The time that a control plane uses for what users ask of it: schedules, times to live, deadlines,
@@ -20,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class ServerTime {
 
     private final InstantSource day;
+    private final LongSupplier nanoTime;
     private final AtomicLong ahead = new AtomicLong();
     private final List<Runnable> followers = new CopyOnWriteArrayList<>();
     private final List<Runnable> preparations = new CopyOnWriteArrayList<>();
@@ -32,7 +34,16 @@ public final class ServerTime {
      * @param day the time of day, for callers that don't want the machine's
      */
     public ServerTime(InstantSource day) {
+        this(day, System::nanoTime);
+    }
+
+    /**
+     * @param nanoTime replaces {@link System#nanoTime}; with a constant, timers fire only when the
+     *     time is moved
+     */
+    public ServerTime(InstantSource day, LongSupplier nanoTime) {
         this.day = day;
+        this.nanoTime = nanoTime;
     }
 
     /** The time of day, for what objects show. */
@@ -42,7 +53,7 @@ public final class ServerTime {
 
     /** A clock for durations, as {@link MonotonicClock}. */
     public Clock monotonic() {
-        return moved(new MonotonicClock());
+        return moved(new MonotonicClock(nanoTime));
     }
 
     private Clock moved(InstantSource machine) {
@@ -52,7 +63,7 @@ public final class ServerTime {
 
     /** As {@link System#nanoTime}. */
     public long nanoTime() {
-        return System.nanoTime() + ahead.get();
+        return nanoTime.getAsLong() + ahead.get();
     }
 
     /**

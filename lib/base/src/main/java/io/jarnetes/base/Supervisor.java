@@ -1,8 +1,11 @@
 package io.jarnetes.base;
 
 import io.jarnetes.base.log.Log;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class Supervisor {
     private final Log log;
     private final Consumer<Throwable> onFatal;
+    private final Set<Activity> activities = ConcurrentHashMap.newKeySet();
 
     /**
      * @param onFatal ends the program, with a message that names the cause; it must not block, and
@@ -78,5 +82,19 @@ public final class Supervisor {
                 log.warn("a periodic task failed", "task", name, "error", e);
             }
         });
+    }
+
+    /** Adds to the {@link #activities} until {@link #untrack} is called. */
+    public void track(Activity activity) {
+        activities.add(activity);
+    }
+
+    public void untrack(Activity activity) {
+        activities.remove(activity);
+    }
+
+    /** The program's background work. */
+    public List<Activity> activities() {
+        return List.copyOf(activities);
     }
 }

@@ -44,6 +44,8 @@ public final class EventRecorder implements AutoCloseable {
     private final Clock clock;
     private final Log log;
     private final EventCorrelator correlator;
+    private final Supervisor supervisor;
+    private final Tasks unwritten;
     private final List<Writer> writers = new ArrayList<>();
 
     /**
@@ -65,6 +67,8 @@ public final class EventRecorder implements AutoCloseable {
         this.host = host;
         this.clock = clock;
         this.log = log;
+        this.supervisor = supervisor;
+        this.unwritten = Tasks.of("events of " + component, supervisor);
         this.correlator = new EventCorrelator(new MonotonicClock());
         // As in client-go, only the newer API is written concurrently. A single writer would fall
         // behind the scheduler's bindings, and lose most events of a large workload.
@@ -92,7 +96,9 @@ public final class EventRecorder implements AutoCloseable {
             ObjectNode regarding, String type, String reason, String action, String message) {
         int hash = Trees.text(regarding, "name").hashCode();
         Writer writer = writers.get(Math.floorMod(hash, writers.size()));
+        unwritten.begin();
         if (!writer.queue.offer(new Occurrence(regarding, type, reason, action, message))) {
+            unwritten.end();
             log.debug(
                     "Event dropped, because the queue is full",
                     "reason",
@@ -121,6 +127,7 @@ public final class EventRecorder implements AutoCloseable {
         try {
             while (true) {
                 one(queue.take());
+                unwritten.end();
             }
         } catch (InterruptedException | StoppedException e) {
             Thread.currentThread().interrupt();
@@ -242,6 +249,7 @@ public final class EventRecorder implements AutoCloseable {
     /** Closes the recorder; events that aren't written yet are lost. */
     @Override
     public void close() {
+        supervisor.untrack(unwritten);
         writers.forEach(writer -> writer.thread.interrupt());
     }
 }

@@ -1,5 +1,6 @@
 package io.jarnetes.kubeclient;
 
+import io.jarnetes.base.Activity;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
@@ -13,7 +14,7 @@ import java.util.List;
  *
  * @param <K> names what to reconcile
  */
-public final class ReconcileLoop<K> implements AutoCloseable {
+public final class ReconcileLoop<K> implements Activity, AutoCloseable {
 
     /** Brings the actual state closer to what one object asks for. */
     @FunctionalInterface
@@ -55,6 +56,7 @@ public final class ReconcileLoop<K> implements AutoCloseable {
 
     /** Starts the workers; until then, keys only collect in the queue. */
     public ReconcileLoop<K> start() {
+        supervisor.track(this);
         for (int i = 0; i < workers; i++) {
             threads.add(
                     Thread.ofVirtual().name(name + "-" + i).start(supervisor.vital(this::work)));
@@ -73,6 +75,16 @@ public final class ReconcileLoop<K> implements AutoCloseable {
     /** See {@link WorkQueue#awaitIdle}. */
     public boolean awaitIdle(Duration limit) throws InterruptedException {
         return queue.awaitIdle(limit);
+    }
+
+    @Override
+    public State state() {
+        return queue.state("queue " + name);
+    }
+
+    @Override
+    public void retryNow() {
+        queue.retryNow();
     }
 
     private void work() {
@@ -116,6 +128,7 @@ public final class ReconcileLoop<K> implements AutoCloseable {
 
     @Override
     public void close() {
+        supervisor.untrack(this);
         following.close();
         queue.close();
         threads.forEach(Thread::interrupt);

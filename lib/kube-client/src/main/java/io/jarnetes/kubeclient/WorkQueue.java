@@ -1,5 +1,6 @@
 package io.jarnetes.kubeclient;
 
+import io.jarnetes.base.Activity;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -46,6 +47,7 @@ public final class WorkQueue<K> {
             new PriorityQueue<>((a, b) -> Long.signum(a.atNanos() - b.atNanos()));
     private final Map<K, Long> waitingUntil = new HashMap<>();
     private final Map<K, Integer> failures = new HashMap<>();
+    private long taken;
     private boolean closed;
 
     /**
@@ -158,6 +160,7 @@ public final class WorkQueue<K> {
                 if (item != null) {
                     dirty.remove(item);
                     processing.add(item);
+                    taken++;
                     return item;
                 }
                 if (closed) {
@@ -227,6 +230,27 @@ public final class WorkQueue<K> {
                 left = finished.awaitNanos(left);
             }
             return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** See {@link Activity#state}. */
+    Activity.State state(String name) {
+        lock.lock();
+        try {
+            promote();
+            return new Activity.State(name, !dirty.isEmpty() || !processing.isEmpty(), taken);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Adds the items that wait for another try, without their delay. */
+    void retryNow() {
+        lock.lock();
+        try {
+            failures.keySet().forEach(this::addNow);
         } finally {
             lock.unlock();
         }

@@ -1,5 +1,6 @@
 package io.jarnetes.scheduler.queue;
 
+import io.jarnetes.base.Activity;
 import io.jarnetes.scheduler.framework.PodInfo;
 import java.time.Duration;
 import java.util.Comparator;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * failed pod waits for at least a second after its failure, doubled with each failure up to ten. If
  * no other pod is ready, it is taken earlier, unless the attempt ended with an error.
  */
-public final class SchedulingQueue {
+public final class SchedulingQueue implements Activity {
 
     private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Comparator<QueuedPod> ORDER =
@@ -67,6 +68,11 @@ public final class SchedulingQueue {
 
     private final Map<String, Attempt> inFlight = new HashMap<>();
     private long moves;
+    private long taken;
+
+    /** Whether the caller of {@link #take} is waiting in it, and so has finished the last pod. */
+    private boolean takerWaits;
+
     private boolean closed;
 
     /**
@@ -203,7 +209,9 @@ public final class SchedulingQueue {
             while (!closed) {
                 long wait = promote();
                 QueuedPod next = next();
+                takerWaits = next == null;
                 if (next != null) {
+                    taken++;
                     inFlight.put(next.uid(), new Attempt(moves, null, false));
                     return next.attempted();
                 }
@@ -254,10 +262,14 @@ public final class SchedulingQueue {
             if (first.untilNanos() - now > 0) {
                 return first.untilNanos() - now;
             }
-            backoff.remove(first.uid());
-            patient.remove(first.uid());
-            active.put(first.queued());
+            endBackoff(first);
         }
+    }
+
+    private void endBackoff(Waiting waiting) {
+        backoff.remove(waiting.uid());
+        patient.remove(waiting.uid());
+        activate(waiting.queued());
     }
 
     /** Ends the attempt at a pod that is now assumed on a node, or gone. */
@@ -367,6 +379,30 @@ public final class SchedulingQueue {
         lock.lock();
         try {
             return new int[] {active.size(), backoff.size(), unschedulable.size()};
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public State state() {
+        lock.lock();
+        try {
+            promote();
+            boolean ready = active.first() != null || patient.first() != null;
+            return new State("scheduling queue", ready || !takerWaits, taken);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void retryNow() {
+        lock.lock();
+        try {
+            for (Waiting first = backoff.first(); first != null; first = backoff.first()) {
+                endBackoff(first);
+            }
         } finally {
             lock.unlock();
         }

@@ -1,5 +1,6 @@
 package io.jarnetes.kubeclient.informers;
 
+import io.jarnetes.base.Activity;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.ApiClient;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * every handler sees every object as added, then updated, then deleted, in the order of the server,
  * one call at a time. The copy leaves out managedFields; an update without them keeps the server's.
  */
-public final class Informer implements AutoCloseable {
+public final class Informer implements Activity, AutoCloseable {
 
     /** Receives changes, on the informer's thread. It must not block: enqueue and return. */
     public interface Handler {
@@ -38,6 +39,9 @@ public final class Informer implements AutoCloseable {
          * @param object its last known state
          */
         void deleted(KubeObject object);
+
+        /** The first list is complete. Handlers that are added later don't get this call. */
+        default void synced() {}
 
         /** A handler that only needs to know which object changed. */
         static Handler of(java.util.function.Consumer<KubeObject> any) {
@@ -113,11 +117,27 @@ public final class Informer implements AutoCloseable {
         return resource;
     }
 
+    /** The path and the selectors of what is watched. */
+    public String address() {
+        return reflector.address();
+    }
+
+    /**
+     * Busy until the watch is open. The steps are the resourceVersion that all handlers are done
+     * with; only the server knows whether newer events are on their way.
+     */
+    @Override
+    public State state() {
+        return new State(
+                "informer " + address(), !reflector.watching(), number(reflector.delivered()));
+    }
+
     /** Begins to list and watch; further calls have no effect. */
     public Informer start() {
         lock.lock();
         try {
             if (thread == null) {
+                supervisor.track(this);
                 thread =
                         Thread.ofVirtual()
                                 .name("informer-" + resource.plural())
@@ -253,6 +273,7 @@ public final class Informer implements AutoCloseable {
             lock.unlock();
         }
         reflector.close();
+        supervisor.untrack(this);
     }
 
     /** Receives the changes from the reflector. */
@@ -268,10 +289,13 @@ public final class Informer implements AutoCloseable {
                     put(object);
                 }
                 gone.values().forEach(this::drop);
+                if (synced.getCount() > 0) {
+                    synced.countDown();
+                    handlers.forEach(Handler::synced);
+                }
             } finally {
                 lock.unlock();
             }
-            synced.countDown();
         }
 
         @Override

@@ -65,6 +65,11 @@ public final class Informers implements AutoCloseable {
         return List.copyOf(informers.values());
     }
 
+    /** Waits for the first lists of {@link #all} informers. */
+    public void awaitSynced() {
+        all().forEach(Informer::awaitSynced);
+    }
+
     /** Ends the informers of a resource that is no longer served. */
     public synchronized void forget(Resource resource) {
         for (Map<Resource, Informer> each : List.of(informers, metadata)) {

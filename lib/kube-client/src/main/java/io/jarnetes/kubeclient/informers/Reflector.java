@@ -76,6 +76,7 @@ final class Reflector implements Runnable, AutoCloseable {
     private volatile boolean closed;
     private boolean listed;
     private volatile @Nullable InputStream stream;
+    private volatile String delivered = "";
 
     Reflector(
             ApiClient client,
@@ -133,6 +134,20 @@ final class Reflector implements Runnable, AutoCloseable {
         }
     }
 
+    /** The path and the selectors of what is watched. */
+    String address() {
+        return query.isEmpty() ? path : path + "?" + query;
+    }
+
+    boolean watching() {
+        return stream != null;
+    }
+
+    /** The version of the last list or event that the sink is done with; empty before the first. */
+    String delivered() {
+        return delivered;
+    }
+
     private void report(ApiException failure, long backoff) {
         log.log(
                 backoff < REPORTED_BACKOFF_MILLIS ? Log.Level.DEBUG : Log.Level.ERROR,
@@ -173,6 +188,7 @@ final class Reflector implements Runnable, AutoCloseable {
         String version = KubeObject.of(list).resourceVersion();
         sink.replace(objects);
         sink.reached(version);
+        delivered = version;
         return version;
     }
 
@@ -243,6 +259,7 @@ final class Reflector implements Runnable, AutoCloseable {
         }
         // Also for bookmarks. The version is reported only after its object is in the sink.
         sink.reached(taken.resourceVersion());
+        delivered = taken.resourceVersion();
         return taken.resourceVersion();
     }
 
