@@ -212,7 +212,7 @@ public final class ControllerManager implements AutoCloseable {
                     if (closed) {
                         return;
                     }
-                    controllers.add(entry.starter().start(context));
+                    controllers.add(context.start(entry.starter()));
                 }
                 log.info("Started controller", "controller", entry.name());
                 if (entry.first()) {
@@ -222,7 +222,7 @@ public final class ControllerManager implements AutoCloseable {
             }
         }
         if (accounts != null) {
-            Informer known = context.informer(Resource.SERVICE_ACCOUNTS);
+            Informer known = informers.of(Resource.SERVICE_ACCOUNTS);
             context.afterFirstRound(() -> makeAccounts(accounts, known));
         }
     }
@@ -234,7 +234,8 @@ public final class ControllerManager implements AutoCloseable {
      */
     private void awaitDefaultAccount() throws InterruptedException {
         CountDownLatch there = new CountDownLatch(1);
-        context.informer(Resource.SERVICE_ACCOUNTS)
+        informers
+                .of(Resource.SERVICE_ACCOUNTS)
                 .handle(
                         Informer.Handler.of(account -> {
                             if (account.key().equals("default/default")) {

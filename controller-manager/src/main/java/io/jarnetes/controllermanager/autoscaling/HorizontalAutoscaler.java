@@ -51,9 +51,7 @@ public final class HorizontalAutoscaler {
         this.settings = context.settings();
         this.kinds = new Kinds(client);
         this.recommender = new Recommender(context, new MetricsClient(metrics, kinds), events);
-        this.keyed =
-                new Keyed(context, ACCOUNT, Tunable.AUTOSCALER_SYNCS, this::reconcile)
-                        .needs(autoscalers, context.informer(Resource.PODS));
+        this.keyed = new Keyed(context, ACCOUNT, Tunable.AUTOSCALER_SYNCS, this::reconcile);
         autoscalers.handle(new SpecChanges());
     }
 

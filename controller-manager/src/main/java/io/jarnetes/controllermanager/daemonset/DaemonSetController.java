@@ -69,8 +69,7 @@ public final class DaemonSetController {
         this.revisions = new Revisions(client, revisionInformer, Resource.DAEMON_SETS);
         this.keyed =
                 new Keyed(context, "daemonsets", Tunable.DAEMON_SET_SYNCS, this::reconcile)
-                        .watch(sets)
-                        .needs(pods, nodes, revisionInformer);
+                        .watch(sets);
         this.owned = OwnedPods.follow(sets, pods, keyed::addPaced);
         nodes.handle(new NodeHandler());
     }

@@ -52,8 +52,7 @@ public final class DeploymentController {
         this.claims = new Claims(client, Resource.DEPLOYMENTS, Resource.REPLICA_SETS);
         this.keyed =
                 new Keyed(context, "deployments", Tunable.DEPLOYMENT_SYNCS, this::reconcile)
-                        .watch(deployments)
-                        .needs(sets, pods);
+                        .watch(deployments);
         this.ownedSets = OwnedPods.follow(deployments, sets, keyed::add);
         pods.handle(new PodDeletions());
     }

@@ -57,7 +57,6 @@ public final class DisruptionController {
                 new Keyed(context, "disruption", 1, this::reconcile)
                         .watch(budgets)
                         .watch(pods, this::budgetsOf);
-        owners.values().forEach(keyed::needs);
     }
 
     private static final String UNMANAGED =

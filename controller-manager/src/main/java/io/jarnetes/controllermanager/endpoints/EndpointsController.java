@@ -47,8 +47,7 @@ public final class EndpointsController {
         this.endpoints = context.informer(Resource.ENDPOINTS);
         this.keyed =
                 new Keyed(context, "endpoints", Tunable.ENDPOINTS_SYNCS, this::reconcile)
-                        .watch(endpoints)
-                        .needs(services, pods);
+                        .watch(endpoints);
         Duration batch = context.settings().get(Tunable.ENDPOINTS_BATCH);
         ServiceWatch.follow(services, pods, key -> keyed.addPaced(key, batch));
         services.handle(new DeletedServices());

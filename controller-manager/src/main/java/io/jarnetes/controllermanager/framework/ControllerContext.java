@@ -9,11 +9,11 @@ import io.jarnetes.kubeclient.EventRecorder;
 import io.jarnetes.kubeclient.ReconcileLoop;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.StoppedException;
+import io.jarnetes.kubeclient.Tasks;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubeclient.informers.Informers;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +23,9 @@ import java.util.function.Function;
  * The clients, informers, clocks and queues that a controller uses. Informers are shared by all
  * controllers and act as the manager; writes go through {@link #client}, as the controller's own
  * service account.
+ *
+ * <p>Each controller has its own context ({@link #start}), whose queues reconcile nothing until
+ * every informer that the controller asked for is synced.
  */
 public final class ControllerContext implements AutoCloseable {
 
@@ -37,9 +40,15 @@ public final class ControllerContext implements AutoCloseable {
     private final Clock monotonic;
     private final Log log;
     private final Supervisor supervisor;
-    private final List<EventRecorder> recorders = new ArrayList<>();
-    private final List<ServerTime.Following> preparations = new ArrayList<>();
-    private final List<ReconcileLoop<?>> loops = new CopyOnWriteArrayList<>();
+    private final Shared shared;
+    private final List<Informer> needed = new CopyOnWriteArrayList<>();
+
+    /** What the contexts of all controllers have started. */
+    private record Shared(
+            List<EventRecorder> recorders,
+            List<ServerTime.Following> preparations,
+            List<ReconcileLoop<?>> loops,
+            Tasks firstRound) {}
 
     /**
      * @param clients gives the client of a service account
@@ -57,6 +66,33 @@ public final class ControllerContext implements AutoCloseable {
             Clock monotonic,
             Log log,
             Supervisor supervisor) {
+        this(
+                clients,
+                manager,
+                informers,
+                settings,
+                time,
+                monotonic,
+                log,
+                supervisor,
+                new Shared(
+                        new CopyOnWriteArrayList<>(),
+                        new CopyOnWriteArrayList<>(),
+                        new CopyOnWriteArrayList<>(),
+                        Tasks.of("first-round", supervisor)));
+    }
+
+    private ControllerContext(
+            Function<String, ApiClient> clients,
+            ApiClient manager,
+            Informers informers,
+            Settings settings,
+            ServerTime time,
+            Clock monotonic,
+            Log log,
+            Supervisor supervisor,
+            Shared shared) {
+        this.shared = shared;
         this.clients = clients;
         this.manager = manager;
         this.informers = informers;
@@ -66,6 +102,21 @@ public final class ControllerContext implements AutoCloseable {
         this.monotonic = monotonic;
         this.log = log;
         this.supervisor = supervisor;
+    }
+
+    /** Starts a controller with a context of its own, which is closed together with this one. */
+    public Controller start(Controller.Starter starter) {
+        return starter.start(
+                new ControllerContext(
+                        clients,
+                        manager,
+                        informers,
+                        settings,
+                        time,
+                        monotonic,
+                        log,
+                        supervisor,
+                        shared));
     }
 
     /**
@@ -80,17 +131,20 @@ public final class ControllerContext implements AutoCloseable {
         return manager;
     }
 
-    /** The shared informer; it may not be synced yet. */
+    /** The shared informer. It is synced in every reconcile, but may not be in handlers. */
     public Informer informer(Resource resource) {
-        return informers.of(resource);
+        Informer informer = informers.of(resource);
+        needed.add(informer);
+        return informer;
     }
 
+    /** For resources that are found by discovery and may never sync, so no queue waits for them. */
     public Informers informers() {
         return informers;
     }
 
     /** A recorder for events of this component, which writes as the account. */
-    public synchronized EventRecorder events(String component, String account) {
+    public EventRecorder events(String component, String account) {
         EventRecorder recorder =
                 new EventRecorder(
                         clients.apply(account),
@@ -100,7 +154,7 @@ public final class ControllerContext implements AutoCloseable {
                         clock,
                         log,
                         supervisor);
-        recorders.add(recorder);
+        shared.recorders.add(recorder);
         return recorder;
     }
 
@@ -112,8 +166,17 @@ public final class ControllerContext implements AutoCloseable {
     public <K> ReconcileLoop<K> loop(
             String name, int workers, ReconcileLoop.Reconciler<K> reconciler) {
         ReconcileLoop<K> loop =
-                new ReconcileLoop<>(name, workers, time, log, supervisor, reconciler);
-        loops.add(loop);
+                new ReconcileLoop<>(
+                        name,
+                        workers,
+                        time,
+                        log,
+                        supervisor,
+                        key -> {
+                            needed.forEach(Informer::awaitSynced);
+                            reconciler.reconcile(key);
+                        });
+        shared.loops.add(loop);
         return loop;
     }
 
@@ -127,17 +190,14 @@ public final class ControllerContext implements AutoCloseable {
      * its start. If that takes too long, the work runs anyway.
      */
     public void afterFirstRound(Runnable work) {
-        Thread.ofVirtual()
-                .name("first-round")
-                .start(
-                        supervisor.vital(() -> {
-                            try {
-                                awaitFirstRound();
-                            } catch (InterruptedException | StoppedException e) {
-                                return;
-                            }
-                            work.run();
-                        }));
+        shared.firstRound.start(() -> {
+            try {
+                awaitFirstRound();
+            } catch (InterruptedException | StoppedException e) {
+                return;
+            }
+            work.run();
+        });
     }
 
     private void awaitFirstRound() throws InterruptedException {
@@ -145,14 +205,14 @@ public final class ControllerContext implements AutoCloseable {
         for (Informer informer : informers.all()) {
             informer.awaitSynced(end - System.nanoTime(), TimeUnit.NANOSECONDS);
         }
-        for (ReconcileLoop<?> loop : loops) {
+        for (ReconcileLoop<?> loop : shared.loops) {
             loop.awaitIdle(Duration.ofNanos(end - System.nanoTime()));
         }
     }
 
     /** As {@link ServerTime#beforeAdvance}. Time moves even if the API server is down. */
-    public synchronized void beforeAdvance(Runnable preparation) {
-        preparations.add(
+    public void beforeAdvance(Runnable preparation) {
+        shared.preparations.add(
                 time.beforeAdvance(() -> {
                     try {
                         preparation.run();
@@ -182,8 +242,8 @@ public final class ControllerContext implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
-        preparations.forEach(ServerTime.Following::close);
-        recorders.forEach(EventRecorder::close);
+    public void close() {
+        shared.preparations.forEach(ServerTime.Following::close);
+        shared.recorders.forEach(EventRecorder::close);
     }
 }

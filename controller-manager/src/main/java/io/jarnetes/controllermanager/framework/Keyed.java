@@ -4,19 +4,17 @@ import io.jarnetes.kubeclient.ReconcileLoop;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.KubeObject;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
 import java.util.function.Function;
 
 /**
  * A controller that is a function of a single key. It declares which informers wake it and for
- * which keys. Nothing is reconciled before all its informers are synced.
+ * which keys. Nothing is reconciled before all informers of its context are synced.
  */
 public final class Keyed implements Controller {
 
     private final ReconcileLoop<String> loop;
-    private final List<Informer> informers = new ArrayList<>();
+
     private final Pace pace = new Pace();
 
     /**
@@ -27,14 +25,7 @@ public final class Keyed implements Controller {
             String name,
             int workers,
             ReconcileLoop.Reconciler<String> reconcile) {
-        this.loop =
-                context.loop(
-                        name,
-                        workers,
-                        key -> {
-                            informers.forEach(Informer::awaitSynced);
-                            reconcile.reconcile(key);
-                        });
+        this.loop = context.loop(name, workers, reconcile);
     }
 
     /** With a number of workers that a flag sets. */
@@ -48,7 +39,7 @@ public final class Keyed implements Controller {
 
     /** Reconciles an object's own key whenever the object changes. */
     public Keyed watch(Informer informer) {
-        informers.add(informer);
+
         informer.handle(Informer.Handler.of(object -> loop.add(object.key())));
         return this;
     }
@@ -58,7 +49,7 @@ public final class Keyed implements Controller {
      * changes.
      */
     public Keyed watch(Informer informer, Function<KubeObject, Collection<String>> concerned) {
-        informers.add(informer);
+
         informer.handle(
                 Informer.Handler.of(object -> concerned.apply(object).forEach(this::addPaced)));
         return this;
@@ -84,12 +75,6 @@ public final class Keyed implements Controller {
      */
     public void addPaced(String key, Duration batch) {
         loop.addAfter(key, batch.plus(pace.pause(key)));
-    }
-
-    /** Waits until these informers are synced, but isn't woken by them. */
-    public Keyed needs(Informer... more) {
-        informers.addAll(List.of(more));
-        return this;
     }
 
     public Keyed start() {

@@ -103,7 +103,7 @@ public final class NodeLifecycleController {
         this.nodes = context.informer(Resource.NODES);
         this.pods = context.informer(Resource.PODS);
         this.leases = context.informer(Resource.LEASES);
-        this.keyed = new Keyed(context, "nodes", WORKERS, this::reconcile).needs(nodes);
+        this.keyed = new Keyed(context, "nodes", WORKERS, this::reconcile);
         pods.index("node", pod -> List.of(new Pod(pod).nodeName()));
         nodes.handle(
                 new Informer.Handler() {
@@ -338,7 +338,7 @@ public final class NodeLifecycleController {
 
     /** Marks pods as not ready, so that Services stop sending traffic to them. */
     private void markPodsNotReady(Node node) {
-        pods.awaitSynced();
+
         for (Pod pod : Pod.all(pods.byIndex("node", node.name()))) {
             if (!pod.ready()) {
                 continue;

@@ -69,8 +69,6 @@ public final class PodGarbageCollector implements Controller {
     }
 
     void collect() {
-        nodes.awaitSynced();
-        pods.awaitSynced();
         List<Pod> all = Pod.all(pods.list());
         if (threshold > 0) {
             tooMany(all, threshold).forEach(this::end);

@@ -47,9 +47,7 @@ public final class ResourceQuotaController {
         this.client = context.client(ACCOUNT);
         this.period = context.settings().get(Tunable.QUOTA_PERIOD);
         this.quotas = context.informer(Resource.RESOURCE_QUOTAS);
-        this.keyed =
-                new Keyed(context, "resourcequota", Tunable.QUOTA_SYNCS, this::reconcile)
-                        .needs(quotas);
+        this.keyed = new Keyed(context, "resourcequota", Tunable.QUOTA_SYNCS, this::reconcile);
         quotas.handle(new NewLimits());
         this.clock = context.clock();
         this.counted =
@@ -91,6 +89,11 @@ public final class ResourceQuotaController {
 
         Replenishment(QuotaUsage usage) {
             this.usage = usage;
+        }
+
+        @Override
+        public void synced() {
+            quotas.list().forEach(quota -> keyed.addPaced(quota.key()));
         }
 
         @Override
@@ -144,7 +147,7 @@ public final class ResourceQuotaController {
         int read = 0;
         for (Map.Entry<String, Informer> each : counted.of(resources(List.of(quota))).entrySet()) {
             if (!each.getValue().awaitSynced(SYNC_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
-                keyed.addAfter(quota.key(), DISCOVERY_PERIOD);
+                // The quota is counted again when the list arrives.
                 continue;
             }
             QuotaUsage usage = QuotaUsage.of(each.getKey());

@@ -59,10 +59,7 @@ public final class ReplicaSetController {
         this.writes = new OwnWrites(pods, context.monotonic());
         this.control = new PodControl(client, context.events(account, account), writes);
         this.claims = new Claims(client, resource, Resource.PODS);
-        this.keyed =
-                new Keyed(context, resource.plural(), workers, this::reconcile)
-                        .watch(sets)
-                        .needs(pods);
+        this.keyed = new Keyed(context, resource.plural(), workers, this::reconcile).watch(sets);
         this.owned = OwnedPods.follow(sets, pods, keyed::addPaced);
     }
 

@@ -52,8 +52,7 @@ public final class StatefulSetController {
         this.revisions = new Revisions(client, revisionInformer, Resource.STATEFUL_SETS);
         this.keyed =
                 new Keyed(context, "statefulsets", Tunable.STATEFUL_SET_SYNCS, this::reconcile)
-                        .watch(sets)
-                        .needs(pods, volumeClaims, revisionInformer);
+                        .watch(sets);
         this.owned = OwnedPods.follow(sets, pods, keyed::addPaced);
     }
 

@@ -59,8 +59,7 @@ public final class VolumeBinder implements Controller {
                 new Keyed(context, "volume-claims", 1, this::claim)
                         .watch(claims)
                         .watch(volumes, volume -> pending())
-                        .watch(classes, storageClass -> pending())
-                        .needs(pods);
+                        .watch(classes, storageClass -> pending());
         VolumePhases phases = new VolumePhases(client, events, volumes, claims, this::claimAgain);
         this.volumeLoop =
                 new Keyed(context, "volumes", 1, phases::reconcile)
