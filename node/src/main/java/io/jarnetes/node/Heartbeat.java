@@ -6,6 +6,7 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
+import io.jarnetes.kubeclient.Tasks;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.Lease;
@@ -47,6 +48,7 @@ final class Heartbeat {
     private final Clock clock;
     private final Log log;
     private final Runnable onRenewal;
+    private final Tasks tasks;
     private volatile @Nullable KubeObject lease;
 
     /**
@@ -58,20 +60,24 @@ final class Heartbeat {
             int index,
             Clock clock,
             Runnable onRenewal,
+            Tasks tasks,
             Log log) {
         this.client = client.withTimeout(TIMEOUT);
         this.node = node;
         this.group = index / GROUP_SIZE % GROUPS;
         this.clock = clock;
         this.onRenewal = onRenewal;
+        this.tasks = tasks;
         this.log = log;
     }
 
     /** Beats now, and then in the rhythm of this node's group until the timer is shut down. */
     void start(ScheduledExecutorService timer, Supervisor supervisor) {
         Runnable next = supervisor.vital(() -> start(timer, supervisor));
+        tasks.begin();
         beat().whenComplete((done, failure) -> {
             supervisor.check(failure);
+            tasks.end();
             Duration rest = Rhythm.untilNext(PERIOD, PERIOD.dividedBy(GROUPS).multipliedBy(group));
             try {
                 timer.schedule(next, rest.toNanos(), TimeUnit.NANOSECONDS);

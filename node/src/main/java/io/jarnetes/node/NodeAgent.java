@@ -9,6 +9,7 @@ import io.jarnetes.kubeclient.EventRecorder;
 import io.jarnetes.kubeclient.ReconcileLoop;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.StoppedException;
+import io.jarnetes.kubeclient.Tasks;
 import io.jarnetes.kubeclient.http.ClientLoop;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.Json;
@@ -60,6 +61,7 @@ final class NodeAgent implements AutoCloseable {
 
     private final Map<String, Instant> starts = new ConcurrentHashMap<>();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
+    private final Tasks tasks;
     private final Thread thread;
 
     NodeAgent(
@@ -90,6 +92,9 @@ final class NodeAgent implements AutoCloseable {
                         clock,
                         log,
                         supervisor);
+        this.tasks = Tasks.of("node " + node.name(), supervisor);
+        // The node's start, which run() ends.
+        tasks.begin();
         this.addresses = new NodeAddresses(node.index());
         this.nodeStatus =
                 new NodeStatus(
@@ -99,6 +104,7 @@ final class NodeAgent implements AutoCloseable {
                         logServer.address(),
                         version,
                         time,
+                        tasks,
                         this.log);
         this.pods =
                 new Informer(
@@ -135,11 +141,12 @@ final class NodeAgent implements AutoCloseable {
             KubeObject registered = register();
             ready.complete(null);
             log.info("Successfully registered node");
-            new Heartbeat(client, registered, node.index(), clock, nodeStatus::heard, log)
+            new Heartbeat(client, registered, node.index(), clock, nodeStatus::heard, tasks, log)
                     .start(timer, supervisor);
             pods.handle(new PodHandler());
             pods.start();
             loop.start();
+            tasks.end();
             nodeStatus.keep();
         } catch (InterruptedException | StoppedException e) {
             Thread.currentThread().interrupt();
@@ -150,13 +157,13 @@ final class NodeAgent implements AutoCloseable {
         }
     }
 
-    private KubeObject register() throws InterruptedException {
+    private KubeObject register() {
         while (true) {
             try {
                 return registerOnce();
             } catch (ApiException e) {
                 log.debug("Unable to register node with API server", "err", e.getMessage());
-                Thread.sleep(RETRY);
+                tasks.backOff(RETRY);
             }
         }
     }
@@ -191,6 +198,7 @@ final class NodeAgent implements AutoCloseable {
     }
 
     private void reconcile(String key) {
+        pods.awaitSynced();
         Pod pod = pods.get(key).map(Pod::new).orElse(null);
         if (pod == null) {
             return;

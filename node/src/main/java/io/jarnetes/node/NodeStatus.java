@@ -5,6 +5,7 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
+import io.jarnetes.kubeclient.Tasks;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import java.net.InetSocketAddress;
@@ -37,6 +38,7 @@ final class NodeStatus {
     private final String version;
     private final Clock clock;
     private final Clock monotonic;
+    private final Tasks tasks;
     private final Log log;
     private final Semaphore wanted = new Semaphore(0);
     private final AtomicInteger checks = new AtomicInteger();
@@ -52,6 +54,7 @@ final class NodeStatus {
             InetSocketAddress logs,
             String version,
             ServerTime time,
+            Tasks tasks,
             Log log) {
         this.client = client;
         this.name = name;
@@ -60,6 +63,7 @@ final class NodeStatus {
         this.version = version;
         this.clock = time.clock();
         this.monotonic = time.monotonic();
+        this.tasks = tasks;
         this.log = log;
         this.reportedAt = monotonic.instant();
         this.heardAt = clock.instant();
@@ -80,6 +84,7 @@ final class NodeStatus {
         }
         heardAt = now;
         if (checks.get() > 0 || due()) {
+            tasks.begin();
             wanted.release();
         }
     }
@@ -92,7 +97,7 @@ final class NodeStatus {
     void keep() throws InterruptedException {
         while (true) {
             wanted.acquire();
-            wanted.drainPermits();
+            int requests = 1 + wanted.drainPermits();
             try {
                 KubeObject there = read();
                 // A restored snapshot of etcd has the port of an earlier run.
@@ -107,6 +112,9 @@ final class NodeStatus {
                 checks.updateAndGet(left -> Math.max(0, left - 1));
             } catch (ApiException e) {
                 log.error("Error updating node status, will retry", "err", e.getMessage());
+            }
+            for (int i = 0; i < requests; i++) {
+                tasks.end();
             }
         }
     }

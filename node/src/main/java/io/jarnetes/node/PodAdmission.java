@@ -45,7 +45,6 @@ final class PodAdmission {
             accepted.add(pod.uid());
             return Optional.empty();
         }
-        pods.awaitSynced();
         return check(pod, node.get());
     }
 

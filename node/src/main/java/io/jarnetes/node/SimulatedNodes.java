@@ -4,6 +4,7 @@ import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.Watchdog;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.kubeclient.Tasks;
 import io.jarnetes.kubeclient.http.ClientLoop;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import java.io.IOException;
@@ -40,11 +41,13 @@ public final class SimulatedNodes implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("node-heartbeats").daemon().factory());
     private final LogServer logs;
+    private final Supervisor supervisor;
     private @Nullable VolumeProvisioner provisioner;
     private volatile boolean closed;
 
-    private SimulatedNodes(LogServer logs) {
+    private SimulatedNodes(LogServer logs, Log log) {
         this.logs = logs;
+        this.supervisor = new Supervisor(log, failure -> fatal(failure, log));
     }
 
     /**
@@ -61,8 +64,9 @@ public final class SimulatedNodes implements AutoCloseable {
                                 config.logs(),
                                 config.nodes().getFirst().kubeconfig(),
                                 time.clock(),
-                                log));
-        Supervisor supervisor = new Supervisor(log, failure -> nodes.fatal(failure, log));
+                                log),
+                        log);
+        Supervisor supervisor = nodes.supervisor;
         ClientLoop network = new ClientLoop();
         try {
             for (SimulatedNodesConfig.SimulatedNode node : config.nodes()) {
@@ -84,12 +88,13 @@ public final class SimulatedNodes implements AutoCloseable {
         nodes.startAgents();
         KubeConfig volumes = config.volumes();
         if (volumes != null) {
-            Runnable work =
-                    supervisor.vital(() ->
-                            nodes.simulateVolumes(
-                                    volumes, config.kubeletVersion(), time, log, supervisor));
+            Thread thread =
+                    Tasks.of("volumes", supervisor)
+                            .thread(() ->
+                                    nodes.simulateVolumes(
+                                            volumes, config.kubeletVersion(), time, log));
             // Volumes are needed only once the nodes are ready, so they don't delay the start.
-            nodes.ready().thenRun(() -> Thread.ofVirtual().name("volumes").start(work));
+            nodes.ready().thenRun(thread::start);
         }
         return nodes;
     }
@@ -129,11 +134,7 @@ public final class SimulatedNodes implements AutoCloseable {
     }
 
     private synchronized void simulateVolumes(
-            KubeConfig kubeconfig,
-            String version,
-            ServerTime time,
-            Log log,
-            Supervisor supervisor) {
+            KubeConfig kubeconfig, String version, ServerTime time, Log log) {
         if (closed) {
             return;
         }
@@ -143,6 +144,10 @@ public final class SimulatedNodes implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("can't simulate volumes: " + e.getMessage(), e);
         }
+    }
+
+    Supervisor supervisor() {
+        return supervisor;
     }
 
     private void fatal(Throwable failure, Log log) {

@@ -10,6 +10,7 @@ import io.jarnetes.kubeclient.ReconcileLoop;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.ServiceAccountClients;
 import io.jarnetes.kubeclient.StoppedException;
+import io.jarnetes.kubeclient.Tasks;
 import io.jarnetes.kubeclient.VolumeRules;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubeclient.informers.Informers;
@@ -106,10 +107,7 @@ public final class VolumeProvisioner implements AutoCloseable {
                         "volume-provisioner", WORKERS, time, log, supervisor, this::claim);
         this.volumes =
                 new ReconcileLoop<>("volume-deleter", WORKERS, time, log, supervisor, this::volume);
-        this.thread =
-                Thread.ofVirtual()
-                        .name("volume-provisioner")
-                        .unstarted(supervisor.vital(this::run));
+        this.thread = Tasks.of("volume-provisioner", supervisor).thread(this::run);
     }
 
     /** Starts in the background; the API server may still be starting. */
@@ -128,10 +126,10 @@ public final class VolumeProvisioner implements AutoCloseable {
     }
 
     private void follow() {
-        Informer classes = informers.of(Resource.STORAGE_CLASSES);
+        informers.of(Resource.STORAGE_CLASSES);
         Informer known = informers.of(Resource.PERSISTENT_VOLUMES);
         Informer claimed = informers.of(Resource.PERSISTENT_VOLUME_CLAIMS);
-        classes.awaitSynced();
+        informers.awaitSynced();
         known.handle(
                 Informer.Handler.of(object -> {
                     PersistentVolume volume = new PersistentVolume(object);
@@ -142,7 +140,7 @@ public final class VolumeProvisioner implements AutoCloseable {
                         claims.add(volume.claimNamespace() + "/" + volume.claimName());
                     }
                 }));
-        known.awaitSynced();
+
         claimed.handle(Informer.Handler.of(claim -> claims.add(claim.key())));
         claims.start();
         volumes.start();

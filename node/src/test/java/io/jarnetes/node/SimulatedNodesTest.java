@@ -2,22 +2,21 @@ package io.jarnetes.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.FakeApiServer;
+import io.jarnetes.kubeclient.FakeCluster;
 import io.jarnetes.kubeclient.FakeStore;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
-import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -33,10 +32,13 @@ import tools.jackson.databind.JsonNode;
 
 /** Whole nodes with a fake apiserver. */
 class SimulatedNodesTest {
+    /** Enough for the containers of a deleted pod to stop. */
+    private static final Duration STOPPING = Duration.ofSeconds(1);
 
-    private final FakeStore store = new FakeStore(Clock.systemUTC(), 1);
-    private final FakeApiServer server =
-            new FakeApiServer(store, List.of(Resource.PODS, Resource.NODES, Resource.LEASES));
+    private final FakeCluster cluster =
+            new FakeCluster(1, List.of(Resource.PODS, Resource.NODES, Resource.LEASES));
+    private final FakeStore store = cluster.store();
+    private final FakeApiServer server = cluster.server();
     private final List<SimulatedNodes> running = new ArrayList<>();
 
     private SimulatedNodes start(String... names) {
@@ -44,13 +46,14 @@ class SimulatedNodesTest {
         for (String name : names) {
             nodes.add(new SimulatedNodesConfig.SimulatedNode(name, nodes.size(), server.config()));
         }
+        return start(new SimulatedNodesConfig(nodes, "v9.8.7", null));
+    }
+
+    private SimulatedNodes start(SimulatedNodesConfig config) {
         try {
-            SimulatedNodes started =
-                    SimulatedNodes.start(
-                            new SimulatedNodesConfig(nodes, "v9.8.7", null),
-                            new ServerTime(),
-                            Log.none());
+            SimulatedNodes started = SimulatedNodes.start(config, cluster.time(), Log.none());
             running.add(started);
+            cluster.follow(started.supervisor());
             return started;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -60,7 +63,7 @@ class SimulatedNodesTest {
     @AfterEach
     void close() {
         running.forEach(SimulatedNodes::close);
-        server.close();
+        cluster.close();
     }
 
     private void pod(String name, String node, String more) {
@@ -83,15 +86,11 @@ class SimulatedNodesTest {
     }
 
     @Test
-    void volumesAreSimulatedIfConfigured() throws IOException {
+    void volumesAreSimulatedIfConfigured() {
         SimulatedNodesConfig.SimulatedNode node =
                 new SimulatedNodesConfig.SimulatedNode("a", 0, server.config());
-        running.add(
-                SimulatedNodes.start(
-                        new SimulatedNodesConfig(List.of(node), "v1", server.config()),
-                        new ServerTime(),
-                        Log.none()));
-        Eventually.until(
+        start(new SimulatedNodesConfig(List.of(node), "v1", server.config()));
+        cluster.until(
                 "the default StorageClass",
                 () -> store.find(Resource.STORAGE_CLASSES, "", "standard").isPresent());
     }
@@ -99,7 +98,8 @@ class SimulatedNodesTest {
     @Test
     void nodesAreMarkedAndSayWhereTheyServeLogs() throws IOException {
         store.put(Resource.NODES, KubeObject.of(TestObjects.yaml("{metadata: {name: old}}")));
-        start("old").ready().join();
+        start("old");
+        cluster.settle();
         assertThat(store.get(Resource.NODES, "", "old").labels())
                 .containsEntry("jarnetes.io/simulated", "true");
 
@@ -107,8 +107,8 @@ class SimulatedNodesTest {
         var config =
                 new SimulatedNodesConfig(
                         List.of(node), "v1", null, new InetSocketAddress("127.0.0.1", 0), true);
-        running.add(SimulatedNodes.start(config, new ServerTime(), Log.none()));
-        running.getLast().ready().join();
+        start(config);
+        cluster.settle();
         JsonNode made = store.get(Resource.NODES, "", "a").tree();
         assertThat(made.at("/metadata/labels/jarnetes.io~1simulated").asString()).isEqualTo("true");
         assertThat(made.at("/spec/taints/0/effect").asString()).isEqualTo("NoSchedule");
@@ -124,13 +124,13 @@ class SimulatedNodesTest {
     @Test
     void aNodeRegistersAndIsReady() {
         SimulatedNodes nodes = start("a", "b");
-        Eventually.until("the nodes to be ready", () -> nodes.ready().isDone());
+        cluster.until("the nodes to be ready", () -> nodes.ready().isDone());
         KubeObject node = store.get(Resource.NODES, "", "b");
         assertThat(node.conditionTrue("Ready")).isTrue();
         assertThat(node.text("spec", "podCIDR")).isEqualTo("10.200.1.0/24");
         assertThat(node.text("status", "nodeInfo", "kubeletVersion")).isEqualTo("v9.8.7");
         assertThat(node.label("kubernetes.io/hostname")).isEqualTo("b");
-        Eventually.until(
+        cluster.until(
                 "a Lease for each node",
                 () -> store.list(Resource.LEASES, "kube-node-lease").size() == 2);
         KubeObject lease = store.get(Resource.LEASES, "kube-node-lease", "b");
@@ -144,7 +144,7 @@ class SimulatedNodesTest {
     void nodesBeyondThoseThatStartTogetherRegisterToo() {
         String[] names = IntStream.range(0, 50).mapToObj(i -> "n" + i).toArray(String[]::new);
         SimulatedNodes nodes = start(names);
-        Eventually.until("the nodes to be ready", () -> nodes.ready().isDone());
+        cluster.until("the nodes to be ready", () -> nodes.ready().isDone());
         assertThat(store.list(Resource.NODES, ""))
                 .extracting(KubeObject::name)
                 .containsExactlyInAnyOrder(names);
@@ -161,7 +161,7 @@ class SimulatedNodesTest {
                                         + " [{type: Ready, status: 'True', lastTransitionTime:"
                                         + " '2026-01-01T00:00:00Z'}]}}")));
         SimulatedNodes nodes = start("a");
-        Eventually.until("the nodes to be ready", () -> nodes.ready().isDone());
+        cluster.until("the nodes to be ready", () -> nodes.ready().isDone());
         KubeObject node = store.get(Resource.NODES, "", "a");
         assertThat(node.label("mine")).isEqualTo("x");
         assertThat(node.text("status", "nodeInfo", "kubeletVersion")).isEqualTo("v9.8.7");
@@ -174,7 +174,7 @@ class SimulatedNodesTest {
         server.refuse(ask -> refusals.getAndDecrement() > 0 ? away() : null);
         pod("p", "a", "");
         start("a");
-        Eventually.until("the pod to run", () -> runs("p"));
+        cluster.until("the pod to run", () -> runs("p"));
         assertThat(store.get(Resource.NODES, "", "a").conditionTrue("Ready")).isTrue();
     }
 
@@ -184,7 +184,7 @@ class SimulatedNodesTest {
         pod("q", "b", "");
         pod("r", "c", "");
         start("a", "b");
-        Eventually.until("both pods to run", () -> runs("p") && runs("q"));
+        cluster.until("both pods to run", () -> runs("p") && runs("q"));
         assertThat(pod("p").text("status", "podIP")).startsWith("10.200.0.");
         assertThat(pod("q").text("status", "podIP")).startsWith("10.200.1.");
         assertThat(pod("q").text("status", "hostIP"))
@@ -201,12 +201,13 @@ class SimulatedNodesTest {
     void podsGetEvents() {
         start("a");
         pod("p", "a", "");
-        Eventually.until("the pod to run", () -> runs("p"));
-        Eventually.until("the event Started", () -> reasons().contains("Started"));
+        cluster.until("the pod to run", () -> runs("p"));
+        cluster.until("the event Started", () -> reasons().contains("Started"));
         store.delete(Resource.PODS, "ns", "p", Trees.object());
-        Eventually.until(
+        cluster.advance(STOPPING);
+        cluster.until(
                 "the pod to be deleted", () -> store.find(Resource.PODS, "ns", "p").isEmpty());
-        Eventually.until(
+        cluster.until(
                 "all events",
                 () -> reasons().containsAll(Set.of("Pulled", "Created", "Started", "Killing")));
         KubeObject event = store.list(Resource.EVENTS, "ns").getFirst();
@@ -232,8 +233,8 @@ class SimulatedNodesTest {
                                         + " annotations: {jarnetes.io/exit-after: 1ms}}, spec:"
                                         + " {nodeName: a, restartPolicy: Never, containers:"
                                         + " [{name: c, image: x}]}, status: {phase: Pending}}")));
-        Eventually.until(
-                "the pod to end", () -> pod("p").text("status", "phase").equals("Succeeded"));
+        cluster.advance(Duration.ofSeconds(1));
+        cluster.until("the pod to end", () -> pod("p").text("status", "phase").equals("Succeeded"));
         store.delete(Resource.PODS, "ns", "p", Trees.object());
         assertThat(pod("p").deleting()).isTrue();
         store.patch(
@@ -243,7 +244,7 @@ class SimulatedNodesTest {
                 "",
                 TestObjects.yaml("{metadata: {finalizers: null}}"),
                 false);
-        Eventually.until(
+        cluster.until(
                 "the pod to be deleted", () -> store.find(Resource.PODS, "ns", "p").isEmpty());
     }
 
@@ -276,7 +277,8 @@ class SimulatedNodesTest {
                 store.delete(Resource.PODS, "ns", gone, Trees.object());
             }
         }
-        Eventually.until(
+        cluster.advance(STOPPING);
+        cluster.until(
                 "seed " + seed + ": those that are left run, the others are gone",
                 () ->
                         store.list(Resource.PODS, "ns").size() == alive.size()
@@ -299,7 +301,9 @@ class SimulatedNodesTest {
                                             + " ports: [{hostPort: 80}]}]}}")));
         }
         start("a");
-        Eventually.until(
+        // A pod that does not fit waits for a second.
+        cluster.advance(Duration.ofSeconds(1));
+        cluster.until(
                 "one running and one rejected",
                 () ->
                         store.list(Resource.PODS, "ns").stream()

@@ -2,19 +2,15 @@ package io.jarnetes.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.ServerTime;
-import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
-import io.jarnetes.kubeclient.FakeApiServer;
+import io.jarnetes.kubeclient.FakeCluster;
 import io.jarnetes.kubeclient.FakeStore;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
-import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
-import java.time.Clock;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,18 +20,18 @@ import tools.jackson.databind.node.ObjectNode;
 /** The provisioner with a fake apiserver; the test acts as the volume binder. */
 class VolumeProvisionerTest {
 
-    private final FakeStore store = new FakeStore(Clock.systemUTC(), 1);
-
     @AutoClose
-    private final FakeApiServer server =
-            new FakeApiServer(
-                    store,
+    private final FakeCluster cluster =
+            new FakeCluster(
+                    1,
                     List.of(
                             Resource.STORAGE_CLASSES,
                             Resource.PERSISTENT_VOLUMES,
                             Resource.PERSISTENT_VOLUME_CLAIMS,
                             Resource.CLUSTER_ROLE_BINDINGS,
                             Resource.NODES));
+
+    private final FakeStore store = cluster.store();
 
     @AutoClose private VolumeProvisioner provisioner;
 
@@ -46,11 +42,7 @@ class VolumeProvisionerTest {
 
     private VolumeProvisioner provisioner() throws IOException {
         return new VolumeProvisioner(
-                server.config(),
-                "v1",
-                new ServerTime(),
-                Log.none(),
-                new Supervisor(Log.none(), store::failed));
+                cluster.server().config(), "v1", cluster.time(), Log.none(), cluster.supervisor());
     }
 
     private KubeObject put(Resource resource, String yaml) {
@@ -73,13 +65,13 @@ class VolumeProvisionerTest {
     }
 
     private KubeObject volume(String name) {
-        Eventually.until(name, () -> has(name));
+        cluster.until(name, () -> has(name));
         return store.get(Resource.PERSISTENT_VOLUMES, "", name);
     }
 
     private void start() {
         provisioner.start();
-        Eventually.until(
+        cluster.until(
                 "the setup of volumes",
                 () ->
                         store.find(Resource.CLUSTER_ROLE_BINDINGS, "", VolumeSetup.ACCOUNT)
@@ -111,9 +103,9 @@ class VolumeProvisionerTest {
         store.delete(Resource.STORAGE_CLASSES, "", "standard", Trees.object());
         provisioner.close();
         provisioner = provisioner();
-        int before = server.watches();
+
         provisioner.start();
-        Eventually.until("the watches of the provisioner", () -> server.watches() >= before + 3);
+        cluster.settle();
         assertThat(store.list(Resource.STORAGE_CLASSES, "")).isEmpty();
     }
 
@@ -151,7 +143,7 @@ class VolumeProvisionerTest {
                         + " WaitForFirstConsumer}");
         start();
         claim("c", "late", ", volume.kubernetes.io/selected-node: gone");
-        Eventually.until(
+        cluster.until(
                 "the selected node to be removed",
                 () ->
                         store.get(Resource.PERSISTENT_VOLUME_CLAIMS, "ns", "c")
@@ -175,7 +167,7 @@ class VolumeProvisionerTest {
         released("foreign", "Delete", "example.com/x");
         released("deleted", "Delete", "jarnetes.io/simulated");
         start();
-        Eventually.until("the volume to be deleted", () -> !has("deleted"));
+        cluster.until("the volume to be deleted", () -> !has("deleted"));
         assertThat(has("kept") && has("foreign")).isTrue();
     }
 
@@ -188,15 +180,13 @@ class VolumeProvisionerTest {
                 "{metadata: {namespace: ns, name: c, uid: uid-c}, spec: {storageClassName: standard,"
                         + " volumeName: v, resources: {requests: {storage: 5Gi}}}, status: {phase:"
                         + " Bound, capacity: {storage: 2Gi}}}");
-        // When this claim has its volume, the provisioner has seen the claim above, too.
-        claim("next", "standard", "");
-        volume("pvc-uid-next");
+        cluster.settle();
         put(
                 Resource.PERSISTENT_VOLUMES,
                 "{metadata: {name: v, annotations: {pv.kubernetes.io/provisioned-by:"
                         + " jarnetes.io/simulated}}, spec: {capacity: {storage: 2Gi}, claimRef:"
                         + " {namespace: ns, name: c, uid: uid-c}}, status: {phase: Bound}}");
-        Eventually.until(
+        cluster.until(
                 "the claim to be expanded",
                 () ->
                         store.get(Resource.PERSISTENT_VOLUME_CLAIMS, "ns", "c")
@@ -215,7 +205,7 @@ class VolumeProvisionerTest {
         spec.set("resources", Json.of("requests", Json.of("storage", "5Gi")));
         bound.set("status", Json.of("phase", "Bound", "capacity", Json.of("storage", "2Gi")));
         store.put(Resource.PERSISTENT_VOLUME_CLAIMS, KubeObject.of(bound));
-        Eventually.until(
+        cluster.until(
                 "the claim to be expanded",
                 () ->
                         store.get(Resource.PERSISTENT_VOLUME_CLAIMS, "ns", claim.name())

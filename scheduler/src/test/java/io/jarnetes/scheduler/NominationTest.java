@@ -41,7 +41,7 @@ class NominationTest {
                                         "Preempted: Preempted by pod "
                                                 + world.pod("high").uid()
                                                 + " on node a"));
-        world.store.delete(Resource.PODS, "ns", "low", Json.of("gracePeriodSeconds", 0));
+        world.store().delete(Resource.PODS, "ns", "low", Json.of("gracePeriodSeconds", 0));
         world.until("pod high to be bound", () -> world.where("high").equals("a"));
     }
 
@@ -65,10 +65,10 @@ class NominationTest {
                                 .condition("PodScheduled")
                                 .message()
                                 .startsWith("0/1 nodes are available: 1 Insufficient cpu."));
-        world.store.delete(Resource.PODS, "ns", "low", Json.of("gracePeriodSeconds", 0));
+        world.store().delete(Resource.PODS, "ns", "low", Json.of("gracePeriodSeconds", 0));
         world.until("pod high to be bound", () -> world.where("high").equals("a"));
         assertThat(world.where("small")).isEmpty();
-        world.store.delete(Resource.PODS, "ns", "high", Json.of("gracePeriodSeconds", 0));
+        world.store().delete(Resource.PODS, "ns", "high", Json.of("gracePeriodSeconds", 0));
         world.until("pod small to be bound", () -> world.where("small").equals("a"));
     }
 
@@ -85,7 +85,7 @@ class NominationTest {
         world.until(
                 "pod small to be unschedulable",
                 () -> world.pod("small").condition("PodScheduled").exists());
-        world.store.delete(Resource.PODS, "ns", "high", Trees.object());
+        world.store().delete(Resource.PODS, "ns", "high", Trees.object());
         world.until("pod small to be bound", () -> world.where("small").equals("a"));
     }
 
@@ -94,29 +94,31 @@ class NominationTest {
     void nominationsWrittenByOthersAreRespected() {
         world.node("a", "4");
         world.node("b", "4");
-        // The scheduler learns of nodes in order, so wait until it knows this one.
+        world.settle();
+        // Without its nomination, the pod would go to the emptier node.
         world.pod(
                 "filler",
                 "3",
                 ", affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution:"
                         + " {nodeSelectorTerms: [{matchFields: [{key: metadata.name, operator: In,"
                         + " values: [b]}]}]}}}");
-        world.until("the scheduler to know node b", () -> world.where("filler").equals("b"));
+        world.until("the filler on node b", () -> world.where("filler").equals("b"));
         world.pod("p", "1", ", schedulingGates: [{name: wait}]");
         status("p", "{status: {nominatedNodeName: b}}");
-        world.store.patch(
-                Resource.PODS,
-                "ns",
-                "p",
-                "",
-                TestObjects.yaml("{spec: {schedulingGates: []}}"),
-                false);
+        world.store()
+                .patch(
+                        Resource.PODS,
+                        "ns",
+                        "p",
+                        "",
+                        TestObjects.yaml("{spec: {schedulingGates: []}}"),
+                        false);
         world.until(
                 "the pod to be bound to its nominated node", () -> world.where("p").equals("b"));
     }
 
     private void status(String name, String patch) {
-        world.store.patch(Resource.PODS, "ns", name, "status", TestObjects.yaml(patch), false);
+        world.store().patch(Resource.PODS, "ns", name, "status", TestObjects.yaml(patch), false);
     }
 
     /**
@@ -144,8 +146,8 @@ class NominationTest {
                 "the nomination to be removed",
                 () -> world.pod("mid").text("status", "nominatedNodeName").isEmpty());
         world.until("both victims to be deleted", () -> world.pod("low").deleting());
-        world.store.delete(Resource.PODS, "ns", "low", Json.of("gracePeriodSeconds", 0));
-        world.store.delete(Resource.PODS, "ns", "lower", Json.of("gracePeriodSeconds", 0));
+        world.store().delete(Resource.PODS, "ns", "low", Json.of("gracePeriodSeconds", 0));
+        world.store().delete(Resource.PODS, "ns", "lower", Json.of("gracePeriodSeconds", 0));
         world.until("pod high to be bound", () -> world.where("high").equals("a"));
         assertThat(world.where("mid")).isEmpty();
     }

@@ -2,21 +2,15 @@ package io.jarnetes.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.ServerTime;
-import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.ApiException;
-import io.jarnetes.kubeclient.FakeApiServer;
 import io.jarnetes.kubeclient.FakeStore;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
-import io.jarnetes.tests.support.Eventually;
-import java.io.IOException;
-import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,7 +23,8 @@ class PriorityTest {
     private static final int CORES = 4;
     private static final int NODES = 3;
 
-    private final FakeStore store = new FakeStore(Clock.systemUTC(), 1);
+    @AutoClose private final SchedulerWorld world = new SchedulerWorld();
+    private final FakeStore store = world.store();
 
     private List<KubeObject> pods() {
         return store.list(Resource.PODS, "ns");
@@ -114,57 +109,42 @@ class PriorityTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-    void podsOfTheHighestPrioritiesRun(long seed) throws IOException {
+    void podsOfTheHighestPrioritiesRun(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         SplittableRandom faults = random.split();
-        try (FakeApiServer server =
-                        new FakeApiServer(store, List.of(Resource.PODS, Resource.NODES));
-                Scheduler scheduler =
-                        Scheduler.start(
-                                SchedulerConfig.of(server.config(), "host_id")
-                                        .alone()
-                                        .withBackoff(Duration.ofMillis(5), Duration.ofMillis(50)),
-                                new ServerTime(),
-                                Log.none())) {
-            server.refuse(ask -> {
-                synchronized (faults) {
-                    return ask.subresource().equals("binding") && faults.nextInt(6) == 0
-                            ? ApiException.of(500, Json.of("code", 500, "message", "no"))
-                            : null;
-                }
-            });
-            store.observe(change -> {
-                for (int i = 0; i < NODES; i++) {
-                    assertThat(free("n" + i)).as("seed %d", seed).isNotNegative();
-                }
-            });
+
+        world.server()
+                .refuse(ask -> {
+                    synchronized (faults) {
+                        return ask.subresource().equals("binding") && faults.nextInt(6) == 0
+                                ? ApiException.of(500, Json.of("code", 500, "message", "no"))
+                                : null;
+                    }
+                });
+        store.observe(change -> {
             for (int i = 0; i < NODES; i++) {
-                store.put(
-                        Resource.NODES,
-                        KubeObject.of(
-                                TestObjects.yaml(
-                                        ("{metadata: {name: n%d}, status: {allocatable: {cpu: %d,"
-                                                        + " memory: 8Gi, pods: 50}}}")
-                                                .formatted(i, CORES))));
+                assertThat(free("n" + i)).as("seed %d", seed).isNotNegative();
             }
-            for (int i = 0; i < 25; i++) {
-                pod(i, random);
-                if (random.nextInt(4) == 0) {
-                    letGo(random);
-                }
-                if (random.nextInt(6) == 0) {
-                    server.breakWatches();
-                }
-            }
-            Eventually.until(
-                    "seed " + seed + ": all pods that should run",
-                    () -> {
-                        if (!store.failures().isEmpty()) {
-                            throw store.failures().getFirst();
-                        }
-                        return !letGo(random) && settled();
-                    });
-            assertThat(scheduler.lost()).isNotDone();
+        });
+        for (int i = 0; i < NODES; i++) {
+            store.put(
+                    Resource.NODES,
+                    KubeObject.of(
+                            TestObjects.yaml(
+                                    ("{metadata: {name: n%d}, status: {allocatable: {cpu: %d,"
+                                                    + " memory: 8Gi, pods: 50}}}")
+                                            .formatted(i, CORES))));
         }
+        for (int i = 0; i < 25; i++) {
+            pod(i, random);
+            if (random.nextInt(4) == 0) {
+                letGo(random);
+            }
+            if (random.nextInt(6) == 0) {
+                world.server().breakWatches();
+            }
+        }
+        world.until(
+                "seed " + seed + ": all pods that should run", () -> !letGo(random) && settled());
     }
 }

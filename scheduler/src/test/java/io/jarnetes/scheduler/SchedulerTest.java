@@ -39,18 +39,40 @@ class SchedulerTest {
     @Test
     void anUnschedulablePodGetsTheReasonAndIsBoundLater() {
         world.node("a", "1");
+        world.settle();
         world.pod("p", "2", "");
         String message =
                 "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate,"
                         + " preemption: 0/1 nodes are available: 1 Preemption is not helpful"
                         + " for scheduling.";
-        // If the scheduler sees the pod before the node, it reports another reason first.
+
         world.until(
                 message, () -> world.pod("p").condition("PodScheduled").message().equals(message));
         assertThat(world.pod("p").condition("PodScheduled").reason()).isEqualTo("Unschedulable");
         world.until("the event", () -> world.events().contains("FailedScheduling: " + message));
         world.node("b", "4");
         world.until("bound", () -> world.where("p").equals("b"));
+    }
+
+    /** Affinity reads the labels of namespaces, and preemption reads the budgets. */
+    @ParameterizedTest
+    @ValueSource(strings = {"namespaces", "poddisruptionbudgets"})
+    void noPodIsBoundBeforeEverythingIsListed(String late) {
+        AtomicInteger refusals = new AtomicInteger(4);
+        try (SchedulerWorld slow =
+                new SchedulerWorld(cluster -> {
+                    cluster.node("a", "2");
+                    cluster.pod("p", "1", "");
+                    cluster.server()
+                            .refuse(ask ->
+                                    ask.resource().plural().equals(late)
+                                                    && refusals.getAndDecrement() > 0
+                                            ? ApiException.of(503, Json.of("code", 503))
+                                            : null);
+                    cluster.store().observe(_ -> assertThat(refusals).hasNegativeValue());
+                })) {
+            slow.until("bound", () -> slow.where("p").equals("a"));
+        }
     }
 
     @Test
@@ -67,33 +89,36 @@ class SchedulerTest {
     void ignoresGatedForeignAndDeletedPods() {
         world.node("a", "4");
         world.pod("gated", "1", ", schedulingGates: [{name: wait}]");
-        world.store.put(
-                Resource.PODS,
-                KubeObject.of(
-                        TestObjects.yaml(
-                                "{metadata: {namespace: ns, name: foreign}, spec: {schedulerName:"
-                                        + " other}, status: {phase: Pending}}")));
+        world.store()
+                .put(
+                        Resource.PODS,
+                        KubeObject.of(
+                                TestObjects.yaml(
+                                        "{metadata: {namespace: ns, name: foreign}, spec: {schedulerName:"
+                                                + " other}, status: {phase: Pending}}")));
         world.pod("mine", "1", "");
         world.until("pod mine to be bound", () -> world.where("mine").equals("a"));
         assertThat(world.where("gated")).isEmpty();
         assertThat(world.where("foreign")).isEmpty();
-        world.store.patch(
-                Resource.PODS,
-                "ns",
-                "gated",
-                "",
-                TestObjects.yaml("{spec: {schedulingGates: []}}"),
-                false);
+        world.store()
+                .patch(
+                        Resource.PODS,
+                        "ns",
+                        "gated",
+                        "",
+                        TestObjects.yaml("{spec: {schedulingGates: []}}"),
+                        false);
         world.until("the pod without its gate to be bound", () -> world.where("gated").equals("a"));
     }
 
     @Test
     void aFailedBindingIsRetried() {
         AtomicInteger refusals = new AtomicInteger(3);
-        world.server.refuse(ask ->
-                ask.subresource().equals("binding") && refusals.getAndDecrement() > 0
-                        ? ApiException.of(500, Json.of("code", 500, "message", "no"))
-                        : null);
+        world.server()
+                .refuse(ask ->
+                        ask.subresource().equals("binding") && refusals.getAndDecrement() > 0
+                                ? ApiException.of(500, Json.of("code", 500, "message", "no"))
+                                : null);
         world.node("a", "2");
         world.pod("p", "1", "");
         world.until("bound", () -> world.where("p").equals("a"));
@@ -108,7 +133,7 @@ class SchedulerTest {
     }
 
     private void storage(Resource resource, String yaml) {
-        world.store.put(resource, KubeObject.of(TestObjects.yaml(yaml)));
+        world.store().put(resource, KubeObject.of(TestObjects.yaml(yaml)));
     }
 
     private void lateVolumes() {
@@ -144,25 +169,26 @@ class SchedulerTest {
         world.until(
                 "the volume to be reserved",
                 () ->
-                        world.store
+                        world.store()
                                 .get(Resource.PERSISTENT_VOLUMES, "", "vb")
                                 .text("spec", "claimRef", "name")
                                 .equals("c"));
-        KubeObject volume = world.store.get(Resource.PERSISTENT_VOLUMES, "", "vb");
+        KubeObject volume = world.store().get(Resource.PERSISTENT_VOLUMES, "", "vb");
         assertThat(volume.annotation("pv.kubernetes.io/bound-by-controller")).isEqualTo("yes");
         assertThat(world.pod("p").text("status", "nominatedNodeName")).isEqualTo("b");
         assertThat(world.where("p")).isEmpty();
-        world.store.patch(
-                Resource.PERSISTENT_VOLUME_CLAIMS,
-                "ns",
-                "c",
-                "status",
-                TestObjects.yaml("{status: {phase: Bound}}"),
-                false);
+        world.store()
+                .patch(
+                        Resource.PERSISTENT_VOLUME_CLAIMS,
+                        "ns",
+                        "c",
+                        "status",
+                        TestObjects.yaml("{status: {phase: Bound}}"),
+                        false);
         world.until("bound", () -> world.where("p").equals("b"));
         assertThat(world.pod("p").text("status", "nominatedNodeName")).isEmpty();
         assertThat(
-                        world.store
+                        world.store()
                                 .get(Resource.PERSISTENT_VOLUME_CLAIMS, "ns", "c")
                                 .annotation("volume.kubernetes.io/selected-node"))
                 .isEmpty();
@@ -172,20 +198,21 @@ class SchedulerTest {
     void aConflictOnAVolumeIsRetried() {
         lateVolumes();
         AtomicInteger refusals = new AtomicInteger(1);
-        world.server.refuse(ask -> {
-            boolean reserves =
-                    ask.resource().plural().equals("persistentvolumes")
-                            && ask.method().equals("PUT");
-            return reserves && refusals.getAndDecrement() > 0
-                    ? ApiException.of(409, Json.of("code", 409, "message", "too late"))
-                    : null;
-        });
+        world.server()
+                .refuse(ask -> {
+                    boolean reserves =
+                            ask.resource().plural().equals("persistentvolumes")
+                                    && ask.method().equals("PUT");
+                    return reserves && refusals.getAndDecrement() > 0
+                            ? ApiException.of(409, Json.of("code", 409, "message", "too late"))
+                            : null;
+                });
         world.node("a", "4");
         world.pod("p", "1", ", volumes: [{name: v, persistentVolumeClaim: {claimName: c}}]");
         world.until(
                 "the volume to be reserved",
                 () ->
-                        world.store
+                        world.store()
                                 .get(Resource.PERSISTENT_VOLUMES, "", "va")
                                 .present("spec", "claimRef"));
         world.until(
@@ -200,27 +227,34 @@ class SchedulerTest {
     @Test
     void aBindingWithoutAResponseKeepsItsResources() {
         AtomicInteger asked = new AtomicInteger();
-        world.server.refuse(ask -> {
-            if (!ask.subresource().equals("binding") || asked.getAndIncrement() > 0) {
-                return null;
-            }
-            world.server.hold(Resource.PODS);
-            world.store.patch(
-                    Resource.PODS,
-                    "ns",
-                    ask.name(),
-                    "",
-                    TestObjects.yaml("{spec: {nodeName: a}}"),
-                    false);
-            return ApiException.of(504, Json.of("code", 504, "message", "no answer in time"));
-        });
-        world.pod("p", "2", "");
-        world.pod("q", "2", "");
+        world.server()
+                .refuse(ask -> {
+                    if (!ask.subresource().equals("binding") || asked.getAndIncrement() > 0) {
+                        return null;
+                    }
+                    world.server().hold(Resource.PODS);
+                    world.store()
+                            .patch(
+                                    Resource.PODS,
+                                    "ns",
+                                    ask.name(),
+                                    "",
+                                    TestObjects.yaml("{spec: {nodeName: a}}"),
+                                    false);
+                    return ApiException.of(
+                            504, Json.of("code", 504, "message", "no answer in time"));
+                });
         world.node("a", "2");
+        world.settle();
+        // Both pods exist before the first binding holds their events back.
+        synchronized (world.store()) {
+            world.pod("p", "2", "");
+            world.pod("q", "2", "");
+        }
         world.until(
                 "another binding attempt and the event of the other pod",
                 () -> asked.get() > 1 && world.told("FailedScheduling"));
-        world.server.release(Resource.PODS);
+        world.server().release(Resource.PODS);
         world.until(
                 "one pod to be bound",
                 () ->
@@ -235,52 +269,56 @@ class SchedulerTest {
     void noNodeIsOvercommitted(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         SplittableRandom faults = random.split();
-        world.server.refuse(ask -> {
-            synchronized (faults) {
-                return ask.subresource().equals("binding") && faults.nextInt(5) == 0
-                        ? ApiException.of(500, Json.of("code", 500, "message", "no"))
-                        : null;
-            }
-        });
-        world.store.observe(change -> {
-            if (change.resource().equals(Resource.PODS)) {
-                for (KubeObject node : world.store.list(Resource.NODES, "")) {
-                    long used =
-                            world.store.list(Resource.PODS, "ns").stream()
-                                    .filter(pod -> pod.text("spec", "nodeName").equals(node.name()))
-                                    .mapToLong(SchedulerTest::millis)
-                                    .sum();
-                    assertThat(used)
-                            .as("seed %d: %s", seed, node.name())
-                            .isLessThanOrEqualTo(
-                                    Quantity.at(node.tree(), "status", "allocatable", "cpu")
-                                            .milliValue());
-                }
-            }
-        });
+        world.server()
+                .refuse(ask -> {
+                    synchronized (faults) {
+                        return ask.subresource().equals("binding") && faults.nextInt(5) == 0
+                                ? ApiException.of(500, Json.of("code", 500, "message", "no"))
+                                : null;
+                    }
+                });
+        world.store()
+                .observe(change -> {
+                    if (change.resource().equals(Resource.PODS)) {
+                        for (KubeObject node : world.store().list(Resource.NODES, "")) {
+                            long used =
+                                    world.store().list(Resource.PODS, "ns").stream()
+                                            .filter(pod ->
+                                                    pod.text("spec", "nodeName")
+                                                            .equals(node.name()))
+                                            .mapToLong(SchedulerTest::millis)
+                                            .sum();
+                            assertThat(used)
+                                    .as("seed %d: %s", seed, node.name())
+                                    .isLessThanOrEqualTo(
+                                            Quantity.at(node.tree(), "status", "allocatable", "cpu")
+                                                    .milliValue());
+                        }
+                    }
+                });
         for (int i = 0; i < 4; i++) {
             world.node("n" + i, Integer.toString(random.nextInt(1, 4)));
         }
         for (int i = 0; i < 60; i++) {
             world.pod("p" + i, random.nextInt(1, 12) + "00m", "");
             if (random.nextInt(4) == 0) {
-                world.server.breakWatches();
+                world.server().breakWatches();
             }
             List<KubeObject> bound =
-                    world.store.list(Resource.PODS, "ns").stream()
+                    world.store().list(Resource.PODS, "ns").stream()
                             .filter(pod -> !pod.text("spec", "nodeName").isEmpty())
                             .toList();
             if (!bound.isEmpty() && random.nextInt(3) == 0) {
                 KubeObject gone = bound.get(random.nextInt(bound.size()));
-                world.store.delete(
-                        Resource.PODS, "ns", gone.name(), Json.of("gracePeriodSeconds", 0));
+                world.store()
+                        .delete(Resource.PODS, "ns", gone.name(), Json.of("gracePeriodSeconds", 0));
             }
         }
         world.node("large", "100");
         world.until(
                 "seed " + seed + ": all are bound",
                 () ->
-                        world.store.list(Resource.PODS, "ns").stream()
+                        world.store().list(Resource.PODS, "ns").stream()
                                 .noneMatch(pod -> pod.text("spec", "nodeName").isEmpty()));
     }
 

@@ -1,35 +1,44 @@
 package io.jarnetes.scheduler;
 
-import io.jarnetes.base.ServerTime;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.jarnetes.base.log.Log;
-import io.jarnetes.kubeclient.FakeApiServer;
-import io.jarnetes.kubeclient.FakeStore;
+import io.jarnetes.kubeclient.FakeCluster;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.KubeObject;
-import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 
 /** A whole scheduler with a fake apiserver. */
-final class SchedulerWorld implements AutoCloseable {
+final class SchedulerWorld extends FakeCluster {
 
-    final FakeStore store = new FakeStore(Clock.systemUTC(), 1);
-    final FakeApiServer server =
-            new FakeApiServer(store, List.of(Resource.PODS, Resource.NODES, Resource.NAMESPACES));
-    private final Scheduler scheduler = start();
+    private final Scheduler scheduler;
+
+    SchedulerWorld() {
+        this(_ -> {});
+    }
+
+    /**
+     * @param before prepares the cluster before the scheduler starts
+     */
+    SchedulerWorld(Consumer<SchedulerWorld> before) {
+        super(1, List.of(Resource.PODS, Resource.NODES, Resource.NAMESPACES));
+        before.accept(this);
+        scheduler = start();
+        follow(scheduler.supervisor());
+    }
 
     private Scheduler start() {
         try {
             return Scheduler.start(
-                    SchedulerConfig.of(server.config(), "host_id")
+                    SchedulerConfig.of(server().config(), "host_id")
                             .alone()
                             .withBackoff(Duration.ofMillis(10), Duration.ofMillis(100)),
-                    new ServerTime(),
+                    time(),
                     Log.none());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -39,25 +48,24 @@ final class SchedulerWorld implements AutoCloseable {
     @Override
     public void close() {
         scheduler.close();
-        server.close();
+        super.close();
     }
 
-    /** Waits for a condition; fails at once if an observer of the store has. */
-    void until(String what, Callable<Boolean> condition) {
-        Eventually.until(what, () -> !store.failures().isEmpty() || condition.call());
-        if (!store.failures().isEmpty()) {
-            throw store.failures().getFirst();
-        }
+    /** Also fails if the scheduler has ended. */
+    @Override
+    public void settle() {
+        super.settle();
+        assertThat(scheduler.lost()).isNotDone();
     }
 
     void node(String name, String cpu) {
-        store.put(
-                Resource.NODES,
-                KubeObject.of(
-                        TestObjects.yaml(
-                                ("{metadata: {name: %s}, status: {allocatable: {cpu: '%s', memory:"
-                                                + " 8Gi, pods: '50'}}}")
-                                        .formatted(name, cpu))));
+        store().put(
+                        Resource.NODES,
+                        KubeObject.of(
+                                TestObjects.yaml(
+                                        ("{metadata: {name: %s}, status: {allocatable: {cpu: '%s', memory:"
+                                                        + " 8Gi, pods: '50'}}}")
+                                                .formatted(name, cpu))));
     }
 
     /**
@@ -66,18 +74,18 @@ final class SchedulerWorld implements AutoCloseable {
      * @param more fields of its spec, after a comma
      */
     void pod(String name, String cpu, String more) {
-        store.put(
-                Resource.PODS,
-                KubeObject.of(
-                        TestObjects.yaml(
-                                ("{metadata: {namespace: ns, name: %s}, spec: {schedulerName:"
-                                                + " default-scheduler, containers: [{name: c, resources:"
-                                                + " {requests: {cpu: '%s'}}}]%s}, status: {phase: Pending}}")
-                                        .formatted(name, cpu, more))));
+        store().put(
+                        Resource.PODS,
+                        KubeObject.of(
+                                TestObjects.yaml(
+                                        ("{metadata: {namespace: ns, name: %s}, spec: {schedulerName:"
+                                                        + " default-scheduler, containers: [{name: c, resources:"
+                                                        + " {requests: {cpu: '%s'}}}]%s}, status: {phase: Pending}}")
+                                                .formatted(name, cpu, more))));
     }
 
     KubeObject pod(String name) {
-        return store.get(Resource.PODS, "ns", name);
+        return store().get(Resource.PODS, "ns", name);
     }
 
     /** The node that the pod is bound to; empty for none. */
@@ -86,7 +94,7 @@ final class SchedulerWorld implements AutoCloseable {
     }
 
     List<String> events() {
-        return store.list(Resource.EVENTS_V1, "").stream()
+        return store().list(Resource.EVENTS_V1, "").stream()
                 .map(event -> event.text("reason") + ": " + event.text("note"))
                 .toList();
     }

@@ -182,7 +182,7 @@ class MetricScalingTest {
                         + " (percentage of request) above target";
         world.until("the event", () -> world.events().contains(up));
         workload("1 1");
-        world.time().advance(Duration.ofHours(1));
+        world.advance(Duration.ofHours(1));
         String down = "SuccessfulRescale: New size: 1; reason: All metrics below target";
         world.until("the next round", () -> world.events().contains(down));
     }

@@ -78,7 +78,7 @@ class BootstrapControllersTest {
         startSigner();
         token("abcdef", "expiration", SOON);
         world.until("a signature", () -> info().containsKey("jws-kubeconfig-abcdef"));
-        world.time().advance(Duration.ofDays(1));
+        world.advance(Duration.ofDays(1));
         world.until("no signature", () -> !info().containsKey("jws-kubeconfig-abcdef"));
     }
 
@@ -88,12 +88,12 @@ class BootstrapControllersTest {
         token("later0", "expiration", SOON);
         secret("ns", BootstrapToken.TYPE, "other0", "expiration", PAST);
         secret("kube-system", "Opaque", "opaque", "expiration", PAST);
-        world.start(TokenCleaner::start).caughtUp(Resource.SECRETS);
+        world.start(TokenCleaner::start);
         token("expire", "expiration", PAST);
         token("broken", "expiration", "tomorrow");
         world.until("two deletions", () -> world.names(Resource.SECRETS).size() == 4);
         assertThat(world.names(Resource.SECRETS)).contains("bootstrap-token-later0");
-        world.time().advance(Duration.ofDays(1));
+        world.advance(Duration.ofDays(1));
         world.until("a third", () -> world.names(Resource.SECRETS).size() == 3);
         assertThat(world.names(Resource.SECRETS))
                 .containsExactlyInAnyOrder(

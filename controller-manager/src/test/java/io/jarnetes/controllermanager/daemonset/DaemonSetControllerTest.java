@@ -113,15 +113,15 @@ class DaemonSetControllerTest {
                     }
                 });
         begin(5);
-        world.start(DaemonSetController::start);
         world.server().hold(Resource.PODS);
+        world.start(DaemonSetController::start);
         for (int i = 0; i < 10; i++) {
             world.edit(
                     Resource.NODES,
                     "node-" + i % 5,
                     "{metadata: {labels: {look: '%d'}}}".formatted(i + seed));
         }
-        world.caughtUp(Resource.NODES);
+        world.settle();
         world.server().release(Resource.PODS);
         world.until("pods on five nodes", () -> settled(5, "v1"));
     }

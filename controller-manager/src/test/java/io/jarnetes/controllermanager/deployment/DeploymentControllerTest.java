@@ -83,7 +83,7 @@ class DeploymentControllerTest {
                         event.matches(
                                 "ScalingReplicaSet: Scaled up replica set web-[a-z0-9]+ from 0 to"
                                         + " 4"));
-        // An old status would still count pods that were just deleted.
+
         world.until(
                 "the status of all ReplicaSets",
                 () ->
@@ -91,7 +91,6 @@ class DeploymentControllerTest {
                                 .allMatch(set ->
                                         new ReplicaSet(set).availableReplicas()
                                                 == new ReplicaSet(set).replicas()));
-        world.caughtUp(Resource.REPLICA_SETS);
         image("v1");
         world.until("the rollback to v1", () -> rolledOut("v1"));
         assertThat(sets()).hasSize(2);
@@ -108,10 +107,9 @@ class DeploymentControllerTest {
         world.until(
                 "all pods to be deleted",
                 () -> world.pods().stream().allMatch(KubeObject::deleting));
-        world.caughtUp(Resource.PODS, Resource.REPLICA_SETS);
         assertThat(world.pods()).hasSize(4);
         world.pods().stream().skip(1).forEach(world::work);
-        world.caughtUp(Resource.PODS);
+        world.settle();
         assertThat(world.pods()).hasSize(1);
         world.until("the rollout of v2", () -> rolledOut("v2"));
     }

@@ -84,7 +84,7 @@ class EndpointControllersTest {
         begin();
         world.until("one endpoint", () -> ready().equals(List.of("10.1.0.1")));
         String name = world.store().list(Resource.ENDPOINT_SLICES, "ns").getFirst().name();
-        world.caughtUp(Resource.ENDPOINT_SLICES);
+        world.settle();
         world.delete(Resource.ENDPOINT_SLICES, name);
         world.until("the recreated slice", () -> ready().equals(List.of("10.1.0.1")));
         String other = world.store().list(Resource.ENDPOINT_SLICES, "ns").getFirst().name();
@@ -102,7 +102,7 @@ class EndpointControllersTest {
         begin();
         world.until("one endpoint", () -> ready().equals(List.of("10.1.0.1")));
         world.delete(Resource.NODES, "n");
-        world.caughtUp(Resource.NODES);
+        world.settle();
         pod("b", "10.1.0.2", "True");
         world.until("no endpoints in slices", () -> ready().isEmpty());
         world.edit(Resource.SERVICES, "web", "{spec: {publishNotReadyAddresses: true}}");
@@ -115,9 +115,9 @@ class EndpointControllersTest {
         begin();
         world.until("one endpoint", () -> ready().equals(List.of("10.1.0.1")));
         pod("b", "10.1.0.2", "True");
-        world.caughtUp(Resource.PODS);
+        world.settle();
         pod("c", "10.1.0.3", "True");
-        world.caughtUp(Resource.PODS);
+        world.settle();
         world.server().release(Resource.ENDPOINT_SLICES);
         world.until(
                 "three endpoints",
@@ -133,13 +133,13 @@ class EndpointControllersTest {
                 Resource.SERVICES,
                 "{metadata: {namespace: ns, name: own}, spec: {clusterIP: 10.0.0.2, ports:"
                         + " [{port: 80}]}}");
-        world.caughtUp(Resource.SERVICES);
+        world.settle();
         world.put(Resource.ENDPOINTS, "{metadata: {namespace: ns, name: own}, subsets: []}");
         world.put(
                 Resource.ENDPOINTS,
                 "{metadata: {namespace: ns, name: lock, annotations:"
                         + " {control-plane.alpha.kubernetes.io/leader: x}}}");
-        world.caughtUp(Resource.ENDPOINTS);
+        world.settle();
         world.delete(Resource.SERVICES, "web");
         world.until(
                 "the Endpoints of web to be deleted", () -> world.gone(Resource.ENDPOINTS, "web"));
@@ -161,7 +161,7 @@ class EndpointControllersTest {
         world.until("the leftover to go", () -> world.gone(Resource.ENDPOINTS, "left"));
         world.until("the Endpoints of web", () -> !world.gone(Resource.ENDPOINTS, "web"));
         world.put(Resource.ENDPOINTS, "{metadata: {namespace: ns, name: lone}}");
-        world.caughtUp(Resource.ENDPOINTS);
+        world.settle();
         world.delete(Resource.SERVICES, "web");
         world.until("those of web to go", () -> world.gone(Resource.ENDPOINTS, "web"));
         assertThat(world.names(Resource.ENDPOINTS)).containsExactlyInAnyOrder("early", "lone");

@@ -104,7 +104,6 @@ class EndpointSliceMirroringTest {
         endpoints("", ONE);
         world.start(EndpointSliceMirroring::start);
         world.until("the mirrored slice", () -> slices().size() == 1);
-        world.caughtUp(Resource.ENDPOINT_SLICES);
         world.edit(
                 Resource.ENDPOINTS,
                 "db",
@@ -112,12 +111,10 @@ class EndpointSliceMirroringTest {
         world.until("no slice because of skip-mirror", () -> slices().isEmpty());
         world.edit(Resource.ENDPOINTS, "db", "{metadata: {labels: null}}");
         world.until("the recreated slice", () -> slices().size() == 1);
-        world.caughtUp(Resource.ENDPOINT_SLICES);
         world.edit(Resource.SERVICES, "db", "{spec: {selector: {app: db}}}");
         world.until("no slice because of the selector", () -> slices().isEmpty());
         world.edit(Resource.SERVICES, "db", "{spec: {selector: null}}");
         world.until("the recreated slice", () -> slices().size() == 1);
-        world.caughtUp(Resource.ENDPOINT_SLICES);
         world.edit(
                 Resource.ENDPOINTS,
                 "db",
@@ -131,12 +128,10 @@ class EndpointSliceMirroringTest {
         endpoints("", ONE);
         world.start(EndpointSliceMirroring::start);
         world.until("the mirrored slice", () -> slices().size() == 1);
-        world.caughtUp(Resource.ENDPOINT_SLICES);
         world.delete(Resource.ENDPOINTS, "db");
         world.until("no slice without Endpoints", () -> slices().isEmpty());
         endpoints("", ONE);
         world.until("the recreated slice", () -> slices().size() == 1);
-        world.caughtUp(Resource.ENDPOINT_SLICES);
         world.delete(Resource.SERVICES, "db");
         world.until("the service", () -> slices().isEmpty());
     }
@@ -175,13 +170,16 @@ class EndpointSliceMirroringTest {
                     // The test continues.
                 }
             }
-            if (!slices().isEmpty() && random.nextInt(3) == 0) {
-                world.store()
-                        .delete(
-                                Resource.ENDPOINT_SLICES,
-                                "ns",
-                                slices().getFirst().name(),
-                                Trees.object());
+            // Under the store's lock, so that the controller can't delete the slice first.
+            synchronized (world.store()) {
+                if (!slices().isEmpty() && random.nextInt(3) == 0) {
+                    world.store()
+                            .delete(
+                                    Resource.ENDPOINT_SLICES,
+                                    "ns",
+                                    slices().getFirst().name(),
+                                    Trees.object());
+                }
             }
         }
         world.server().release(Resource.ENDPOINT_SLICES);

@@ -1,12 +1,8 @@
 package io.jarnetes.controllermanager.framework;
 
-import io.jarnetes.base.ServerTime;
-import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.ApiClient;
-import io.jarnetes.kubeclient.FakeApiServer;
-import io.jarnetes.kubeclient.FakeStore;
-import io.jarnetes.kubeclient.ManualClock;
+import io.jarnetes.kubeclient.FakeCluster;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubeclient.informers.Informers;
@@ -14,22 +10,17 @@ import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
-import io.jarnetes.tests.support.Eventually;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Real controllers with a fake apiserver, a clock that the test moves, and a kubelet that works
  * only when the test says so.
  */
-public final class World implements AutoCloseable {
-
-    public static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+public final class World extends FakeCluster {
 
     private static final List<Resource> SERVED =
             List.of(
@@ -61,11 +52,6 @@ public final class World implements AutoCloseable {
                     Resource.IP_ADDRESSES,
                     Resource.STORAGE_CLASSES);
 
-    private final ManualClock monotonic = new ManualClock(Instant.EPOCH);
-    private final ManualClock clock = new ManualClock(START);
-    private final ServerTime time = new ServerTime(clock);
-    private final FakeStore store;
-    private final FakeApiServer server;
     private final ApiClient client;
     private final Informers informers;
     private final ControllerContext context;
@@ -80,20 +66,19 @@ public final class World implements AutoCloseable {
     }
 
     public World(long seed, Settings settings) {
-        store = new FakeStore(clock, seed);
-        server = new FakeApiServer(store, SERVED);
-        client = server.client();
-        informers = server.informers(client);
+        super(seed, SERVED);
+        client = server().client();
+        informers = new Informers(client, Log.none(), supervisor());
         context =
                 new ControllerContext(
                         account -> client,
                         client,
                         informers,
                         settings,
-                        time,
-                        monotonic,
+                        time(),
+                        time().monotonic(),
                         Log.none(),
-                        new Supervisor(Log.none(), store::failed));
+                        supervisor());
     }
 
     public static final Settings SETTINGS =
@@ -116,106 +101,47 @@ public final class World implements AutoCloseable {
                         Map.of()));
     }
 
+    /** Starts controllers, and settles. */
     public World start(Controller.Starter... starters) {
         for (Controller.Starter starter : starters) {
-            controllers.add(starter.start(context));
+            controllers.add(context.start(starter));
         }
+        settle();
         return this;
-    }
-
-    public FakeStore store() {
-        return store;
-    }
-
-    public FakeApiServer server() {
-        return server;
-    }
-
-    /** Moves the clock forward. */
-    public void advance(Duration by) {
-        clock.advance(by);
-        monotonic.advance(by);
-    }
-
-    /** The time as users move it, which also wakes the queues. */
-    public ServerTime time() {
-        return time;
-    }
-
-    /** The wall clock, which a test may also set back. */
-    public ManualClock clock() {
-        return clock;
-    }
-
-    public Informers informers() {
-        return informers;
-    }
-
-    /** Waits for a condition; fails if an observer of the store has failed. */
-    public void until(String what, Callable<Boolean> condition) {
-        Eventually.until(what, () -> !store.failures().isEmpty() || condition.call());
-        check();
-    }
-
-    /** Fails if an observer of the store has failed. */
-    public void check() {
-        if (!store.failures().isEmpty()) {
-            throw store.failures().getFirst();
-        }
-    }
-
-    /** Waits until the informers show everything that is stored. */
-    public void caughtUp(Resource... resources) {
-        for (Resource resource : resources) {
-            until(
-                    "the informer of " + resource.plural(),
-                    () -> {
-                        List<String> shown =
-                                informers.of(resource).list().stream()
-                                        .map(KubeObject::resourceVersion)
-                                        .sorted()
-                                        .toList();
-                        return shown.equals(
-                                store.list(resource, "").stream()
-                                        .map(KubeObject::resourceVersion)
-                                        .sorted()
-                                        .toList());
-                    });
-        }
     }
 
     /** Stores an object, written as YAML in flow style, unchanged. */
     public KubeObject put(Resource resource, String yaml) {
-        return store.put(resource, KubeObject.of(TestObjects.yaml(yaml)));
+        return store().put(resource, KubeObject.of(TestObjects.yaml(yaml)));
     }
 
     /** Applies YAML to an object as a merge patch. */
     public KubeObject edit(Resource resource, String name, String yaml) {
-        return store.patch(
-                resource,
-                resource.namespaced() ? "ns" : "",
-                name,
-                "",
-                TestObjects.yaml(yaml),
-                false);
+        return store().patch(
+                        resource,
+                        resource.namespaced() ? "ns" : "",
+                        name,
+                        "",
+                        TestObjects.yaml(yaml),
+                        false);
     }
 
     public KubeObject status(Resource resource, String name, String yaml) {
-        return store.patch(
-                resource,
-                resource.namespaced() ? "ns" : "",
-                name,
-                "status",
-                TestObjects.yaml(yaml),
-                true);
+        return store().patch(
+                        resource,
+                        resource.namespaced() ? "ns" : "",
+                        name,
+                        "status",
+                        TestObjects.yaml(yaml),
+                        true);
     }
 
     public KubeObject get(Resource resource, String name) {
-        return store.get(resource, resource.namespaced() ? "ns" : "", name);
+        return store().get(resource, resource.namespaced() ? "ns" : "", name);
     }
 
     public boolean gone(Resource resource, String name) {
-        return store.find(resource, resource.namespaced() ? "ns" : "", name).isEmpty();
+        return store().find(resource, resource.namespaced() ? "ns" : "", name).isEmpty();
     }
 
     public void delete(Resource resource, String name) {
@@ -223,24 +149,24 @@ public final class World implements AutoCloseable {
     }
 
     public void delete(Resource resource, String name, String policy) {
-        store.delete(
-                resource,
-                resource.namespaced() ? "ns" : "",
-                name,
-                Json.of("propagationPolicy", policy));
+        store().delete(
+                        resource,
+                        resource.namespaced() ? "ns" : "",
+                        name,
+                        Json.of("propagationPolicy", policy));
     }
 
     public List<KubeObject> pods() {
-        return store.list(Resource.PODS, "ns");
+        return store().list(Resource.PODS, "ns");
     }
 
     public List<String> names(Resource resource) {
-        return store.list(resource, "").stream().map(KubeObject::name).toList();
+        return store().list(resource, "").stream().map(KubeObject::name).toList();
     }
 
     /** All events so far, as {@code Reason: message}. */
     public List<String> events() {
-        return store.list(Resource.EVENTS, "").stream()
+        return store().list(Resource.EVENTS, "").stream()
                 .map(event -> event.text("reason") + ": " + event.text("message"))
                 .toList();
     }
@@ -259,7 +185,10 @@ public final class World implements AutoCloseable {
 
     /** Does a kubelet's work on all pods that exist now. */
     public void work() {
-        pods().forEach(this::work);
+        // Otherwise, a controller could change a pod of the list, and its change be overwritten.
+        synchronized (store()) {
+            pods().forEach(this::work);
+        }
     }
 
     public void run(KubeObject pod) {
@@ -269,14 +198,14 @@ public final class World implements AutoCloseable {
             spec.put("nodeName", "node-0");
         }
         tree.set("status", Json.of("phase", "Running", "conditions", List.of(ready("True"))));
-        store.put(Resource.PODS, KubeObject.of(tree));
+        store().put(Resource.PODS, KubeObject.of(tree));
     }
 
     /** Ends the containers of a pod. */
     public void end(KubeObject pod, String phase) {
         ObjectNode tree = pod.copy();
         tree.set("status", Json.of("phase", phase, "conditions", List.of(ready("False"))));
-        store.put(Resource.PODS, KubeObject.of(tree));
+        store().put(Resource.PODS, KubeObject.of(tree));
     }
 
     private ObjectNode ready(String status) {
@@ -286,7 +215,7 @@ public final class World implements AutoCloseable {
                 "status",
                 status,
                 "lastTransitionTime",
-                KubeObject.time(clock.instant()));
+                KubeObject.time(time().clock().instant()));
     }
 
     /**
@@ -297,7 +226,11 @@ public final class World implements AutoCloseable {
         if (!new Pod(pod).finished()) {
             end(pod, "Failed");
         }
-        store.delete(Resource.PODS, pod.namespace(), pod.name(), Json.of("gracePeriodSeconds", 0));
+        store().delete(
+                        Resource.PODS,
+                        pod.namespace(),
+                        pod.name(),
+                        Json.of("gracePeriodSeconds", 0));
     }
 
     @Override
@@ -306,6 +239,6 @@ public final class World implements AutoCloseable {
         informers.close();
         context.close();
         client.close();
-        server.close();
+        super.close();
     }
 }

@@ -7,6 +7,7 @@ import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -63,6 +64,8 @@ class GarbageCollectorTest {
 
     private void start() {
         world.start(GarbageCollector::start);
+        // The collector begins a second after the other controllers.
+        world.advance(Duration.ofSeconds(1));
     }
 
     /**
@@ -149,8 +152,6 @@ class GarbageCollectorTest {
                     }
                 });
         start();
-        world.until("the watches of the collector", () -> world.server().watches() > 5);
-        world.caughtUp(Resource.CONFIG_MAPS);
         world.delete(Resource.CONFIG_MAPS, "owner", "Foreground");
         world.until("all objects to be deleted", () -> left().isEmpty());
     }
@@ -161,7 +162,6 @@ class GarbageCollectorTest {
         thing("child", false, "owner");
         world.edit(Resource.CONFIG_MAPS, "child", "{metadata: {finalizers: [example.com/wait]}}");
         start();
-        world.until("the watches of the collector", () -> world.server().watches() > 5);
         world.delete(Resource.CONFIG_MAPS, "owner", "Foreground");
         world.until("the owner to be deleted", () -> left().equals(Set.of("child")));
         world.until(
@@ -175,8 +175,6 @@ class GarbageCollectorTest {
         thing("other", true);
         thing("child", true, "owner", "other");
         start();
-        world.until("the watches of the collector", () -> world.server().watches() > 5);
-        world.caughtUp(Resource.CONFIG_MAPS);
         world.delete(Resource.CONFIG_MAPS, "owner", "Orphan");
         world.until("the owner to be deleted", () -> left().equals(Set.of("other", "child")));
         assertThat(world.get(Resource.CONFIG_MAPS, "child").owners())
@@ -225,8 +223,6 @@ class GarbageCollectorTest {
         thing("a", true, "b");
         thing("b", true, "a");
         start();
-        world.until("the watches of the collector", () -> world.server().watches() > 5);
-        world.caughtUp(Resource.CONFIG_MAPS);
         world.delete(Resource.CONFIG_MAPS, "a", "Foreground");
         world.until("all objects to be deleted", () -> left().isEmpty());
     }
@@ -243,8 +239,6 @@ class GarbageCollectorTest {
     private void anOwnerThatIsKnown() {
         thing("owner", false);
         start();
-        world.until("the watches of the collector", () -> world.server().watches() > 5);
-        world.caughtUp(Resource.CONFIG_MAPS);
     }
 
     @Test
@@ -313,6 +307,8 @@ class GarbageCollectorTest {
                         + " kind: ConfigMap, name: owner, uid: uid-owner}]}}");
         world.delete(Resource.CONFIG_MAPS, "owner", "Orphan");
         start();
+        // Orphaning waits until all resources are listed, and looks again after a second.
+        world.advance(Duration.ofSeconds(1));
         world.until("the owner to go", () -> left().isEmpty());
         assertThat(world.get(Resource.LEASES, "kept").owners()).isEmpty();
     }

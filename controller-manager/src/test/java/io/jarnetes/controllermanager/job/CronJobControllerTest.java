@@ -15,7 +15,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CronJobControllerTest {
 
     @AutoClose private final World world = new World();
-    private int looks;
 
     private void cronJob(String spec) {
         world.put(
@@ -25,20 +24,12 @@ class CronJobControllerTest {
                                 + " %s}}")
                         .formatted(spec));
         world.start(CronJobController::start);
-        world.caughtUp(Resource.CRON_JOBS, Resource.JOBS);
+        // The controller wakes a little after each full minute.
+        world.advance(Duration.ofSeconds(1));
     }
 
-    /** Lets a minute pass, then changes the CronJob to wake the controller. */
     private void minute() {
         world.advance(Duration.ofMinutes(1));
-        look();
-    }
-
-    private void look() {
-        world.edit(
-                Resource.CRON_JOBS,
-                "c",
-                "{metadata: {annotations: {look: '%d'}}}".formatted(++looks));
     }
 
     private int jobs() {
@@ -112,7 +103,6 @@ class CronJobControllerTest {
         cronJob("concurrencyPolicy: Replace");
         minute();
         world.until("a job", () -> active() == 1);
-        world.caughtUp(Resource.JOBS, Resource.CRON_JOBS);
         minute();
         world.until("the next Job", () -> jobs() == 1 && first().name().equals("c-29453762"));
         world.until(
@@ -128,8 +118,7 @@ class CronJobControllerTest {
         for (int i = 1; i <= 3; i++) {
             minute();
             int wanted = i;
-            // Wait until the status lists the run: otherwise the run would be repeated once its Job
-            // is deleted.
+
             world.until("job " + i, () -> jobs() == wanted && active() == wanted);
         }
         for (KubeObject job : world.store().list(Resource.JOBS, "ns")) {
@@ -147,13 +136,11 @@ class CronJobControllerTest {
         cronJob("concurrencyPolicy: Allow");
         minute();
         world.until("a job", () -> active() == 1);
-        world.caughtUp(Resource.CRON_JOBS, Resource.JOBS);
         world.delete(Resource.JOBS, first().name());
         world.until("no active Job", () -> active() == 0);
         world.until(
                 "the event",
                 () -> world.events().contains("MissingJob: Active job went missing: c-29453761"));
-        world.caughtUp(Resource.CRON_JOBS, Resource.JOBS);
         assertThat(jobs()).isZero();
     }
 
@@ -213,7 +200,6 @@ class CronJobControllerTest {
                                 Resource.CRON_JOBS
                                         .controllerReference(world.get(Resource.CRON_JOBS, "c"))
                                         .tree()));
-        world.caughtUp(Resource.JOBS);
         minute();
         world.until("a run", () -> active() == 1);
         assertThat(world.gone(Resource.JOBS, "mine")).isFalse();

@@ -66,18 +66,20 @@ class JobControllerTest {
         job("completions: 6, parallelism: 2, backoffLimit: 6");
         world.start(JobController::start);
         Resource late = seed == 1 ? Resource.JOBS : Resource.PODS;
-        world.until(
-                "the end of the Job",
-                () -> {
-                    world.server().hold(late);
-                    world.work();
-                    finish("Succeeded");
-                    if (seed == 3) {
-                        world.server().breakWatches();
-                    }
-                    world.server().release(late);
-                    return over("Complete");
-                });
+        for (int pair = 0; pair < 3; pair++) {
+            world.server().hold(late);
+            synchronized (world.store()) {
+                world.work();
+                finish("Succeeded");
+            }
+            world.settle();
+            if (seed == 3) {
+                world.server().breakWatches();
+            }
+            world.server().release(late);
+            world.settle();
+        }
+        assertThat(over("Complete")).isTrue();
         assertThat(created).hasValue(6);
         assertThat(status("succeeded")).isEqualTo(6);
         world.until(
@@ -91,19 +93,17 @@ class JobControllerTest {
         job("completions: 1, parallelism: 1");
         world.start(JobController::start);
         world.until("a pod", () -> world.pods().size() == 1 && status("active") == 1);
-        world.caughtUp(Resource.JOBS, Resource.PODS);
         world.server().hold(Resource.JOBS);
         world.end(world.pods().getFirst(), "Succeeded");
         world.until(
                 "the pod without its finalizer",
                 () -> world.pods().getFirst().finalizers().isEmpty());
-        world.caughtUp(Resource.PODS);
-        // The controller has seen the change that wakes it; make sure that it hasn't acted on it.
+        // This wakes the controller, which must not act on the outdated Job.
         world.edit(
                 Resource.PODS,
                 world.pods().getFirst().name(),
                 "{metadata: {annotations: {seen: again}}}");
-        world.caughtUp(Resource.PODS);
+        world.settle();
         world.server().release(Resource.JOBS);
         world.until("the end of the Job", () -> over("Complete"));
         assertThat(world.pods()).hasSize(1);
@@ -115,7 +115,7 @@ class JobControllerTest {
         world.start(JobController::start);
         world.until("pods", () -> world.pods().size() == 2);
         world.work();
-        world.caughtUp(Resource.PODS);
+        world.settle();
         world.delete(Resource.JOBS, "j");
         // Deletes the pods as the garbage collector would.
         world.pods().forEach(pod -> world.delete(Resource.PODS, pod.name()));
@@ -133,11 +133,11 @@ class JobControllerTest {
         world.start(JobController::start);
         world.until("a pod", () -> world.pods().size() == 1);
         KubeObject pod = world.pods().getFirst();
-        world.caughtUp(Resource.PODS);
+        world.settle();
         world.delete(Resource.JOBS, "j");
         // A controller that saw the orphan before the Job's deletion would create another pod for
         // the Job.
-        world.caughtUp(Resource.JOBS);
+        world.settle();
         world.edit(Resource.PODS, pod.name(), "{metadata: {ownerReferences: []}}");
         world.until(
                 "the pod without its finalizer",
@@ -172,7 +172,7 @@ class JobControllerTest {
         world.until("the failure to be counted", () -> status("failed") == 1);
         assertThat(world.pods()).hasSize(1);
         world.advance(Duration.ofSeconds(11));
-        world.edit(Resource.JOBS, "j", "{metadata: {annotations: {look: again}}}");
+
         world.until("another pod", () -> world.pods().size() == 2);
         world.pods().forEach(pod -> world.end(pod, "Failed"));
         world.until("the Job to fail", () -> over("Failed"));

@@ -12,10 +12,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class NamespaceControllerTest {
+    /** The time for which the controller leaves a deleted namespace alone. */
+    private static final Duration GRACE = Duration.ofSeconds(5);
 
     private static void thing(World world, Resource resource, String name, String more) {
         world.put(resource, "{metadata: {namespace: ns, name: %s%s}}".formatted(name, more));
@@ -47,6 +48,7 @@ class NamespaceControllerTest {
                     });
             world.start(NamespaceController::start);
             world.store().delete(Resource.NAMESPACES, "", "ns", Trees.object());
+            world.advance(GRACE);
             world.until("the deletion of the pod", () -> world.get(Resource.PODS, "p").deleting());
             world.until(
                     "the message of the condition",
@@ -57,6 +59,7 @@ class NamespaceControllerTest {
                                                     + " instances"));
             assertThat(order).isEmpty();
             world.work();
+            world.advance(Duration.ofSeconds(1));
             world.until(
                     "the message of the condition",
                     () ->
@@ -66,6 +69,7 @@ class NamespaceControllerTest {
                                                     + " remaining: example.com/wait in 1 resource"
                                                     + " instances"));
             world.edit(Resource.DEPLOYMENTS, "c", "{metadata: {finalizers: []}}");
+            world.advance(Duration.ofSeconds(1));
             world.until(
                     "the namespace to be deleted",
                     () -> world.names(Resource.NAMESPACES).isEmpty());
@@ -82,21 +86,23 @@ class NamespaceControllerTest {
                     .create(Resource.NAMESPACES, "", Json.of("metadata", Json.of("name", "ns")));
             thing(world, Resource.CONFIG_MAPS, "a", ", finalizers: [example.com/wait]");
             world.store().delete(Resource.NAMESPACES, "", "ns", Trees.object());
-            world.clock().advance(Duration.ofHours(-1));
+            world.shiftWallClock(Duration.ofHours(-1));
             AtomicInteger looks = new AtomicInteger();
-            AtomicLong firstNanos = new AtomicLong();
             world.server()
                     .refuse(ask -> {
-                        if (ask.toString().equals("GET namespaces ns")
-                                && looks.incrementAndGet() == 1) {
-                            firstNanos.set(System.nanoTime());
+                        if (ask.toString().equals("GET namespaces ns")) {
+                            looks.incrementAndGet();
                         }
                         return null;
                     });
             world.start(NamespaceController::start);
-            world.until("five attempts", () -> looks.get() > 5);
-            assertThat(Duration.ofNanos(System.nanoTime() - firstNanos.get()))
-                    .isGreaterThan(Duration.ofSeconds(1));
+            world.advance(GRACE);
+            for (int attempts = 1; attempts <= 5; attempts++) {
+                world.advance(Duration.ofMillis(199));
+                assertThat(looks).hasValue(attempts);
+                world.advance(Duration.ofSeconds(1));
+                assertThat(looks).hasValue(attempts + 1);
+            }
         }
     }
 

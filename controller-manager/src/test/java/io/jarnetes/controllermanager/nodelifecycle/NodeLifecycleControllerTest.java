@@ -11,6 +11,7 @@ import io.jarnetes.kubemodel.Trees;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -71,23 +72,17 @@ class NodeLifecycleControllerTest {
         lease("b", 0);
         pod("p", "a");
         world.start(NodeLifecycleController::start);
-        world.until(
-                "the labels of both nodes",
-                () ->
-                        world.get(Resource.NODES, "a")
-                                        .label("beta.kubernetes.io/os")
-                                        .equals("linux")
-                                && world.get(Resource.NODES, "b")
-                                        .label("beta.kubernetes.io/os")
-                                        .equals("linux"));
-        world.caughtUp(Resource.NODES, Resource.LEASES);
+        assertThat(world.get(Resource.NODES, "a").label("beta.kubernetes.io/os"))
+                .isEqualTo("linux");
+        assertThat(world.get(Resource.NODES, "b").label("beta.kubernetes.io/os"))
+                .isEqualTo("linux");
         // Silence is measured by the monotonic clock, whatever the wall clock says.
-        world.clock().advance(Duration.ofHours(-2));
-        world.advance(Duration.ofSeconds(51));
-        lease("b", 51);
-        world.caughtUp(Resource.LEASES);
-        look("b", 1);
-        look("a", 1);
+        world.shiftWallClock(Duration.ofHours(-2));
+        world.advance(Duration.ofSeconds(30));
+        lease("b", 30);
+        world.advance(Duration.ofSeconds(20));
+        assertThat(taints("a")).isEmpty();
+        world.advance(Duration.ofSeconds(5));
         world.until("tainted", () -> taints("a").size() == 2);
         assertThat(taints("a"))
                 .containsExactly(
@@ -113,10 +108,34 @@ class NodeLifecycleControllerTest {
                                                 "RegisteredNode: Node a event: Registered Node a"
                                                         + " in Controller")));
         lease("a", 52);
-        world.caughtUp(Resource.LEASES);
+        world.settle();
         world.status(
                 Resource.NODES, "a", "{status: {conditions: [{type: Ready, status: 'True'}]}}");
         world.until("node a without taints", () -> taints("a").isEmpty());
+    }
+
+    /** A Lease that the informer shows only after the first check would look like a renewal. */
+    @Test
+    void noNodeIsCheckedBeforeTheLeasesAreListed() {
+        node("a", "True");
+        lease("a", 0);
+        AtomicInteger refusals = new AtomicInteger(3);
+        world.server()
+                .refuse(ask -> {
+                    if (!ask.resource().equals(Resource.LEASES) || refusals.get() == 0) {
+                        return null;
+                    }
+                    // The event shows that the node is in the controller's queue.
+                    if (!world.events().isEmpty()) {
+                        refusals.decrementAndGet();
+                    }
+                    return ApiException.of(503, Json.of("code", 503));
+                });
+        world.start(NodeLifecycleController::start);
+
+        world.advance(Duration.ofSeconds(51));
+
+        assertThat(readiness()).isEqualTo("Unknown");
     }
 
     /** The kubelet takes care of its pods itself. */
@@ -128,7 +147,7 @@ class NodeLifecycleControllerTest {
         world.start(NodeLifecycleController::start);
         world.until("tainted", () -> taints("a").size() == 2);
         look("a", 1);
-        world.caughtUp(Resource.NODES);
+        world.settle();
         node("c", "False");
         world.until("the taints of node c", () -> !taints("c").isEmpty());
         assertThat(world.get(Resource.PODS, "p").conditionTrue("Ready")).isTrue();
@@ -159,8 +178,6 @@ class NodeLifecycleControllerTest {
                 "the NoExecute taint of one node",
                 () -> taints("a").size() + taints("b").size() == 3);
         world.advance(Duration.ofSeconds(10));
-        look("a", 1);
-        look("b", 1);
         world.until(
                 "the NoExecute taints of both nodes",
                 () -> taints("a").size() + taints("b").size() == 4);
@@ -200,7 +217,7 @@ class NodeLifecycleControllerTest {
         assertThat(world.get(Resource.PODS, "q").deleting()).isFalse();
     }
 
-    /** Lets the controller check node a, and waits until it has: each check restores a label. */
+    /** Lets the controller check node a, and asserts that it has: each check restores a label. */
     private void checked() {
         world.edit(Resource.NODES, "a", "{metadata: {labels: {beta.kubernetes.io/os: none}}}");
         world.until(
@@ -218,7 +235,6 @@ class NodeLifecycleControllerTest {
     private void startWithOneNode() {
         node("a", "True");
         lease("a", 0);
-        world.caughtUp(Resource.NODES, Resource.LEASES);
         world.start(NodeLifecycleController::start);
         checked();
     }
@@ -255,7 +271,7 @@ class NodeLifecycleControllerTest {
     @Test
     void aSuspendedMachineKillsNoNode() {
         startWithOneNode();
-        world.clock().advance(Duration.ofHours(8));
+        world.shiftWallClock(Duration.ofHours(8));
         checked();
         assertThat(readiness()).isEqualTo("True");
     }
@@ -270,21 +286,14 @@ class NodeLifecycleControllerTest {
                 "{spec: {tolerations: [{operator: Exists, tolerationSeconds: 3600}]}}");
         world.advance(Duration.ofDays(1));
         world.edit(Resource.NODES, "a", "{spec: {taints: [{key: k, effect: NoExecute}]}}");
-        world.start(TaintEviction::start).caughtUp(Resource.PODS, Resource.NODES);
+        world.start(TaintEviction::start);
         pod("hasty", "a");
         world.until("the first eviction", () -> world.get(Resource.PODS, "hasty").deleting());
         assertThat(world.get(Resource.PODS, "patient").deleting()).isFalse();
-        world.until(
-                "the second eviction",
-                () -> {
-                    world.advance(Duration.ofHours(1));
-                    world.edit(
-                            Resource.PODS,
-                            "patient",
-                            "{metadata: {annotations: {now: '%s'}}}"
-                                    .formatted(world.clock().instant()));
-                    return world.get(Resource.PODS, "patient").deleting();
-                });
+        world.advance(Duration.ofMinutes(59));
+        assertThat(world.get(Resource.PODS, "patient").deleting()).isFalse();
+        world.advance(Duration.ofMinutes(1));
+        assertThat(world.get(Resource.PODS, "patient").deleting()).isTrue();
     }
 
     @Test
@@ -295,9 +304,12 @@ class NodeLifecycleControllerTest {
                 Resource.PODS,
                 "patient",
                 "{spec: {tolerations: [{operator: Exists, tolerationSeconds: 3600}]}}");
-        world.start(TaintEviction::start).caughtUp(Resource.PODS, Resource.NODES);
+        world.start(TaintEviction::start);
+        // The time moves before the informer has the taint.
+        world.server().hold(Resource.NODES);
         world.edit(Resource.NODES, "a", "{spec: {taints: [{key: k, effect: NoExecute}]}}");
-        world.time().advance(Duration.ofHours(1));
+        world.advance(Duration.ofHours(1));
+        world.server().release(Resource.NODES);
         world.until("the eviction", () -> world.get(Resource.PODS, "patient").deleting());
     }
 }

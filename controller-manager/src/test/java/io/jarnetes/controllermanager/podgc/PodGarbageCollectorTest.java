@@ -26,7 +26,7 @@ class PodGarbageCollectorTest {
                 return collectors.getFirst();
             });
         }
-        world.caughtUp(Resource.PODS, Resource.NODES);
+        world.settle();
         collectors.getFirst().collect();
     }
 

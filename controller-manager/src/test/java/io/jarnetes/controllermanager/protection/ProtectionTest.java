@@ -29,9 +29,9 @@ class ProtectionTest {
                                 .finalizers()
                                 .contains(CLAIM));
         world.delete(Resource.PERSISTENT_VOLUME_CLAIMS, "data");
-        world.caughtUp(Resource.PERSISTENT_VOLUME_CLAIMS);
+        world.settle();
         world.edit(Resource.PODS, "p", "{metadata: {labels: {look: again}}}");
-        world.caughtUp(Resource.PODS);
+        world.settle();
         assertThat(world.gone(Resource.PERSISTENT_VOLUME_CLAIMS, "data")).isFalse();
         world.end(world.get(Resource.PODS, "p"), "Succeeded");
         world.until("gone", () -> world.gone(Resource.PERSISTENT_VOLUME_CLAIMS, "data"));
@@ -65,7 +65,7 @@ class ProtectionTest {
                 "the finalizer",
                 () -> !world.get(Resource.PERSISTENT_VOLUMES, "pv").finalizers().isEmpty());
         world.store().delete(Resource.PERSISTENT_VOLUMES, "", "pv", Trees.object());
-        world.caughtUp(Resource.PERSISTENT_VOLUMES);
+        world.settle();
         assertThat(world.gone(Resource.PERSISTENT_VOLUMES, "pv")).isFalse();
         world.status(Resource.PERSISTENT_VOLUMES, "pv", "{status: {phase: Released}}");
         world.until("gone", () -> world.gone(Resource.PERSISTENT_VOLUMES, "pv"));

@@ -3,7 +3,9 @@ package io.jarnetes.controllermanager.quota;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.controllermanager.framework.World;
+import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
+import io.jarnetes.kubemodel.Json;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +53,25 @@ class ResourceQuotaControllerTest {
         says(
                 "{\"pods\":\"1\",\"requests.cpu\":\"500m\",\"limits.memory\":\"1Gi\","
                         + "\"secrets\":\"0\",\"count/deployments.apps\":\"0\"}");
+    }
+
+    @Test
+    void aResourceIsCountedAsSoonAsItsLateListArrives() {
+        world.put(Resource.SECRETS, "{metadata: {namespace: ns, name: s}}");
+        world.put(
+                Resource.RESOURCE_QUOTAS,
+                "{metadata: {namespace: ns, name: q}, spec: {hard: {secrets: '5'}}}");
+        world.server()
+                .refuse(ask ->
+                        ask.resource().equals(Resource.SECRETS)
+                                        && !world.get(Resource.RESOURCE_QUOTAS, "q")
+                                                .present("status")
+                                ? ApiException.of(503, Json.of("code", 503))
+                                : null);
+
+        world.start(ResourceQuotaController::start);
+
+        says("{\"secrets\":\"1\"}");
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.Pod;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,13 @@ class ReplicaSetControllerTest {
 
     private List<KubeObject> active() {
         return world.pods().stream().filter(pod -> new Pod(pod).active()).toList();
+    }
+
+    /** Under the lock of the store, so that the controller can't delete the pod meanwhile. */
+    private void withAPod(Consumer<KubeObject> action) {
+        synchronized (world.store()) {
+            active().stream().findFirst().ifPresent(action);
+        }
     }
 
     private int status(String field) {
@@ -92,11 +100,8 @@ class ReplicaSetControllerTest {
                 case 1 -> world.server().hold(Resource.PODS);
                 case 2 -> world.server().release(Resource.PODS);
                 case 3 -> world.server().breakWatches();
-                case 4 -> active().stream().findAny().ifPresent(pod -> world.end(pod, "Failed"));
-                case 5 ->
-                        active().stream()
-                                .findFirst()
-                                .ifPresent(pod -> world.delete(Resource.PODS, pod.name()));
+                case 4 -> withAPod(pod -> world.end(pod, "Failed"));
+                case 5 -> withAPod(pod -> world.delete(Resource.PODS, pod.name()));
                 default -> world.work();
             }
         }
@@ -116,14 +121,12 @@ class ReplicaSetControllerTest {
     void neverCreatesAPodTwiceEvenWithLateWatches() {
         set(3);
         world.start(ReplicaSetController::replicaSets);
-        world.caughtUp(Resource.REPLICA_SETS);
         world.until("pods", () -> active().size() == 3);
-        world.caughtUp(Resource.PODS);
         world.server().hold(Resource.PODS);
         world.edit(Resource.REPLICA_SETS, "web", "{spec: {replicas: 5}}");
         world.until("two more", () -> active().size() == 5);
         world.edit(Resource.REPLICA_SETS, "web", "{metadata: {annotations: {look: again}}}");
-        world.caughtUp(Resource.REPLICA_SETS);
+        world.settle();
         world.server().release(Resource.PODS);
         world.until("the number of pods in the status", () -> status("replicas") == 5);
         assertThat(world.pods()).hasSize(5);

@@ -30,7 +30,7 @@ class NamespaceContentsTest {
                         world.get(Resource.CONFIG_MAPS, "kube-root-ca.crt")
                                 .annotation("kubernetes.io/description"))
                 .startsWith("Contains a CA bundle that can be used to verify the kube-apiserver");
-        world.caughtUp(Resource.SERVICE_ACCOUNTS, Resource.CONFIG_MAPS);
+        world.settle();
         world.delete(Resource.SERVICE_ACCOUNTS, "default");
         world.until(
                 "the recreated ServiceAccount",

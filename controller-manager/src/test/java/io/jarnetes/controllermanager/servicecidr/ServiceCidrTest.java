@@ -24,7 +24,6 @@ class ServiceCidrTest {
                             world.get(Resource.SERVICE_CIDRS, "main").conditionTrue("Ready")
                                     && world.get(Resource.SERVICE_CIDRS, "main").finalizers().size()
                                             == 1);
-            world.caughtUp(Resource.SERVICE_CIDRS);
             world.store().delete(Resource.SERVICE_CIDRS, "", "main", Trees.object());
             world.until(
                     "the condition of the terminating range",
@@ -41,7 +40,7 @@ class ServiceCidrTest {
             world.put(
                     Resource.SERVICE_CIDRS,
                     "{metadata: {name: wider}, spec: {cidrs: [10.0.0.0/16]}}");
-            world.caughtUp(Resource.SERVICE_CIDRS);
+            world.settle();
             world.put(Resource.IP_ADDRESSES, "{metadata: {name: 10.0.0.8}}");
             world.until("gone", () -> world.gone(Resource.SERVICE_CIDRS, "main"));
         }

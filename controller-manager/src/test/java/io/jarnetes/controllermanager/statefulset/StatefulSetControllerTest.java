@@ -176,7 +176,7 @@ class StatefulSetControllerTest {
         world.until("one ready pod", () -> settled(1));
         assertThat(owner("data-db-0")).isEqualTo(uid);
         world.edit(Resource.STATEFUL_SETS, "db", "{spec: {replicas: 2}}");
-        world.caughtUp(Resource.STATEFUL_SETS);
+        world.settle();
         world.edit(Resource.STATEFUL_SETS, "db", "{metadata: {annotations: {look: again}}}");
         world.until(
                 "the observed generation",
@@ -187,7 +187,7 @@ class StatefulSetControllerTest {
                                 == 3);
         assertThat(world.pods()).as("waits until the old claim is deleted").hasSize(1);
         world.delete(Resource.PERSISTENT_VOLUME_CLAIMS, "data-db-1");
-        world.caughtUp(Resource.PERSISTENT_VOLUME_CLAIMS);
+        world.settle();
         world.edit(Resource.STATEFUL_SETS, "db", "{metadata: {annotations: {look: twice}}}");
         world.until("two ready pods again", () -> settled(2));
         world.edit(

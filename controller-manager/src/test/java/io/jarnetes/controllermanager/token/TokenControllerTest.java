@@ -106,7 +106,6 @@ class TokenControllerTest {
             world.until(
                     "the token",
                     () -> !world.get(Resource.SECRETS, "t").text("data", "token").isEmpty());
-            world.caughtUp(Resource.SECRETS);
             world.delete(Resource.SERVICE_ACCOUNTS, "bot");
             world.until("gone", () -> world.gone(Resource.SECRETS, "t"));
             assertThat(world.gone(Resource.SECRETS, "plain")).isFalse();
@@ -135,7 +134,7 @@ class TokenControllerTest {
     void aSecretOfARecreatedAccountStaysWhileTheInformerLags() throws Exception {
         try (World world = world(keys("EC", 256))) {
             world.put(Resource.SERVICE_ACCOUNTS, "{metadata: {namespace: ns, name: bot}}");
-            world.start(TokenController::start).caughtUp(Resource.SERVICE_ACCOUNTS);
+            world.start(TokenController::start);
             world.server().hold(Resource.SERVICE_ACCOUNTS);
             world.delete(Resource.SERVICE_ACCOUNTS, "bot");
             world.put(

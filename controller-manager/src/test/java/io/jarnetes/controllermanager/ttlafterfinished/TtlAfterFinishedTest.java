@@ -27,15 +27,15 @@ class TtlAfterFinishedTest {
                                                         + " '2026-01-01T00:00:00Z'}]"));
             }
             world.start(TtlAfterFinished::start);
-            world.caughtUp(Resource.JOBS);
             assertThat(TtlAfterFinished.expires(new Job(world.get(Resource.JOBS, "done"))))
                     .hasValue(World.START.plusSeconds(60));
             assertThat(TtlAfterFinished.expires(new Job(world.get(Resource.JOBS, "running"))))
                     .isEmpty();
             assertThat(TtlAfterFinished.expires(new Job(world.get(Resource.JOBS, "kept"))))
                     .isEmpty();
-            world.advance(Duration.ofSeconds(61));
-            world.edit(Resource.JOBS, "done", "{metadata: {labels: {look: again}}}");
+            world.advance(Duration.ofSeconds(59));
+            assertThat(world.get(Resource.JOBS, "done").deleting()).isFalse();
+            world.advance(Duration.ofSeconds(2));
             world.until("the Job to be deleted", () -> world.get(Resource.JOBS, "done").deleting());
             assertThat(world.get(Resource.JOBS, "done").finalizers())
                     .containsExactly("foregroundDeletion");

@@ -36,7 +36,7 @@ class EphemeralVolumesTest {
         assertThat(first.labels()).containsEntry("a", "b");
         assertThat(first.text("spec", "storageClassName")).isEqualTo("fast");
         assertThat(world.names(Resource.PERSISTENT_VOLUME_CLAIMS)).containsExactly("p-data");
-        world.caughtUp(Resource.PERSISTENT_VOLUME_CLAIMS);
+        world.settle();
         world.delete(Resource.PERSISTENT_VOLUME_CLAIMS, "p-data");
         world.until(
                 "the recreated claim",
@@ -49,7 +49,6 @@ class EphemeralVolumesTest {
     void aClaimOfAnotherOwnerIsNotUsed() {
         world.put(Resource.PERSISTENT_VOLUME_CLAIMS, "{metadata: {namespace: ns, name: p-data}}");
         world.start(EphemeralVolumes::start);
-        world.caughtUp(Resource.PERSISTENT_VOLUME_CLAIMS);
         pod("p");
         world.until(
                 "the event",

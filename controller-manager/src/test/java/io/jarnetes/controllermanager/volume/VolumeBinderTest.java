@@ -93,7 +93,6 @@ class VolumeBinderTest {
                                                 + " created before binding"));
         assertThat(claim("c").text("spec", "volumeName")).isEmpty();
         world.until("the volume to be available", () -> phase("v").equals("Available"));
-        world.caughtUp(Resource.PERSISTENT_VOLUMES);
         // Acts as the scheduler, which has found a node that can reach the volume.
         world.edit(
                 Resource.PERSISTENT_VOLUMES, "v", "{spec: {claimRef: {namespace: ns, name: c}}}");
@@ -173,10 +172,9 @@ class VolumeBinderTest {
         claim("c", "1Gi", "");
         world.start(VolumeBinder::start);
         world.until("bound", () -> claim("c").text("status", "phase").equals("Bound"));
-        world.caughtUp(Resource.PERSISTENT_VOLUME_CLAIMS);
         world.delete(Resource.PERSISTENT_VOLUMES, "v");
         world.edit(Resource.PERSISTENT_VOLUME_CLAIMS, "c", "{metadata: {labels: {look: again}}}");
-        world.caughtUp(Resource.PERSISTENT_VOLUMES, Resource.PERSISTENT_VOLUME_CLAIMS);
+        world.settle();
         world.edit(Resource.PERSISTENT_VOLUME_CLAIMS, "c", "{metadata: {labels: {look: twice}}}");
         world.until(
                 "the claim to be lost", () -> claim("c").text("status", "phase").equals("Lost"));

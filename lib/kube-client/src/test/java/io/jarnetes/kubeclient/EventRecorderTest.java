@@ -1,19 +1,17 @@
 package io.jarnetes.kubeclient;
 
-import io.jarnetes.base.Supervisor;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubemodel.Json;
-import io.jarnetes.tests.support.Eventually;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class EventRecorderTest {
-    private final ManualClock clock = new ManualClock(Instant.EPOCH);
-    private final FakeStore store = new FakeStore(clock, 1);
-    @AutoClose private final FakeApiServer server = new FakeApiServer(store, List.of());
+    @AutoClose private final FakeCluster cluster = new FakeCluster(1, List.of());
+    private final FakeApiServer server = cluster.server();
     @AutoClose private final ApiClient client = server.client();
 
     @Test
@@ -30,15 +28,15 @@ class EventRecorderTest {
                         EventRecorder.Style.EVENTS_V1,
                         "scheduler",
                         "",
-                        clock,
+                        cluster.time().clock(),
                         Log.none(),
-                        new Supervisor(Log.none(), _ -> {}))) {
+                        cluster.supervisor())) {
             for (int i = 0; i < pods; i++) {
                 events.record(Json.of("name", "web-" + i), "Normal", "Scheduled", "Binding", "");
             }
             recorded.complete(null);
-            Eventually.until(
-                    "all events", () -> store.list(Resource.EVENTS_V1, "default").size() == pods);
+            cluster.settle();
+            assertThat(cluster.store().list(Resource.EVENTS_V1, "default")).hasSize(pods);
         }
     }
 }

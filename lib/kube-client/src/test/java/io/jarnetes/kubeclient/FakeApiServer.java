@@ -2,28 +2,23 @@ package io.jarnetes.kubeclient;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.jarnetes.base.Supervisor;
-import io.jarnetes.base.log.Log;
-import io.jarnetes.kubeclient.informers.Informers;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -60,27 +55,26 @@ public final class FakeApiServer implements AutoCloseable {
 
     private static final String BY_NODE = "spec.nodeName=";
     private static final String BY_NAME = "metadata.name=";
-    private static final Duration LOOK = Duration.ofMillis(50);
+
     private static final Set<String> OF_NAMESPACES = Set.of("status", "finalize");
 
     private final FakeStore store;
     private final HttpServer http;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<String, Resource> resources = new TreeMap<>();
-    private final Set<String> held = ConcurrentHashMap.newKeySet();
-    private final AtomicInteger breaks = new AtomicInteger();
-    private final AtomicInteger watches = new AtomicInteger();
+    private final FakeWatches watches;
+    private final AtomicInteger answering = new AtomicInteger();
     private final AtomicInteger requests = new AtomicInteger();
     private final List<Ask> writes = new ArrayList<>();
     private volatile Function<Ask, @Nullable ApiException> refusals = ask -> null;
     private volatile Predicate<JsonNode> allowed = spec -> false;
-    private volatile boolean closed;
 
     /**
      * @param served the resources that discovery lists; requests for any other resource work too
      */
     public FakeApiServer(FakeStore store, List<Resource> served) {
         this.store = store;
+        this.watches = new FakeWatches(store);
         served.forEach(one -> resources.put(one.apiVersion() + "/" + one.plural(), one));
         try {
             http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -109,10 +103,6 @@ public final class FakeApiServer implements AutoCloseable {
         }
     }
 
-    public Informers informers(ApiClient client) {
-        return new Informers(client, Log.none(), new Supervisor(Log.none(), store::failed));
-    }
-
     /** Refuses each request for which the rule returns an exception, with that exception. */
     public void refuse(Function<Ask, @Nullable ApiException> rule) {
         refusals = rule;
@@ -125,16 +115,16 @@ public final class FakeApiServer implements AutoCloseable {
 
     /** Holds back all further events of this resource's watches until {@link #release}. */
     public void hold(Resource resource) {
-        held.add(resource.groupResource());
+        watches.hold(resource);
     }
 
     public void release(Resource resource) {
-        held.remove(resource.groupResource());
+        watches.release(resource);
     }
 
     /** Closes all open watches. */
     public void breakWatches() {
-        breaks.incrementAndGet();
+        watches.breakAll();
     }
 
     /** All write requests so far, refused ones included. */
@@ -144,45 +134,77 @@ public final class FakeApiServer implements AutoCloseable {
         }
     }
 
-    /** The number of watches opened so far. */
-    public int watches() {
-        return watches.get();
-    }
-
     /** The number of requests so far. */
     public int requests() {
         return requests.get();
     }
 
+    /** Whether a request other than a watch is in progress. */
+    boolean answering() {
+        return answering.get() > 0;
+    }
+
+    /**
+     * Whether a watch is open, and has no events to send after this revision.
+     *
+     * @param address a path and its query
+     */
+    boolean delivered(String address, long revision) {
+        URI uri = URI.create(address);
+        return watches.delivered(
+                scope(ask("GET", uri.getRawPath()), query(uri.getRawQuery())), revision);
+    }
+
+    private static FakeWatches.Scope scope(Ask ask, Map<String, String> query) {
+        return new FakeWatches.Scope(
+                ask.resource(), ask.namespace(), query.getOrDefault("fieldSelector", ""));
+    }
+
     private void handle(HttpExchange exchange) throws IOException {
         requests.incrementAndGet();
         try (exchange) {
-            String path = exchange.getRequestURI().getRawPath();
             Map<String, String> query = query(exchange.getRequestURI().getRawQuery());
             byte[] body = exchange.getRequestBody().readAllBytes();
             try {
-                ObjectNode found = FakeDiscovery.of(path, resources.values());
-                if (found != null) {
-                    answer(exchange, 200, found);
-                    return;
+                if (query.containsKey("watch")) {
+                    watch(exchange, query);
+                } else {
+                    request(exchange, query, body);
                 }
-                Ask ask = ask(exchange.getRequestMethod(), path);
-                refuse(ask);
-                Predicate<KubeObject> wanted = wanted(query.getOrDefault("fieldSelector", ""));
-                if (ask.method().equals("GET") && query.containsKey("watch")) {
-                    long from = Long.parseLong(query.getOrDefault("resourceVersion", "0"));
-                    watch(exchange, ask, from, wanted);
-                    return;
-                }
-                ObjectNode tree = body.length == 0 ? Trees.object() : Json.parse(body);
-                String type = exchange.getRequestHeaders().getFirst("Content-Type");
-                answer(
-                        exchange,
-                        ask.method().equals("POST") ? 201 : 200,
-                        perform(ask, tree, type != null && type.contains("strategic"), wanted));
             } catch (ApiException e) {
                 answer(exchange, e.code(), (ObjectNode) e.status());
             }
+        }
+    }
+
+    private void watch(HttpExchange exchange, Map<String, String> query) throws IOException {
+        Ask ask = ask("GET", exchange.getRequestURI().getRawPath());
+        refuse(ask);
+        long from = Long.parseLong(query.getOrDefault("resourceVersion", "0"));
+        watches.serve(exchange, scope(ask, query), from);
+    }
+
+    private void request(HttpExchange exchange, Map<String, String> query, byte[] body)
+            throws IOException {
+        answering.incrementAndGet();
+        try {
+            String path = exchange.getRequestURI().getRawPath();
+            ObjectNode found = FakeDiscovery.of(path, resources.values());
+            if (found != null) {
+                answer(exchange, 200, found);
+                return;
+            }
+            Ask ask = ask(exchange.getRequestMethod(), path);
+            refuse(ask);
+            Predicate<KubeObject> wanted = wanted(query.getOrDefault("fieldSelector", ""));
+            ObjectNode tree = body.length == 0 ? Trees.object() : Json.parse(body);
+            String type = exchange.getRequestHeaders().getFirst("Content-Type");
+            answer(
+                    exchange,
+                    ask.method().equals("POST") ? 201 : 200,
+                    perform(ask, tree, type != null && type.contains("strategic"), wanted));
+        } finally {
+            answering.decrementAndGet();
         }
     }
 
@@ -248,7 +270,7 @@ public final class FakeApiServer implements AutoCloseable {
     }
 
     /** The field selectors that controllers use: pods by their node, and any object by its name. */
-    private static Predicate<KubeObject> wanted(String fieldSelector) {
+    static Predicate<KubeObject> wanted(String fieldSelector) {
         if (fieldSelector.isEmpty()) {
             return object -> true;
         }
@@ -327,63 +349,9 @@ public final class FakeApiServer implements AutoCloseable {
         }
     }
 
-    private void watch(HttpExchange exchange, Ask ask, long from, Predicate<KubeObject> wanted)
-            throws IOException {
-        exchange.getResponseHeaders().set("Content-Type", "application/json");
-        // The client could send its next request on this connection just as it is closed, and never
-        // get an answer.
-        exchange.getResponseHeaders().set("Connection", "close");
-        exchange.sendResponseHeaders(200, 0);
-        watches.incrementAndGet();
-        int opened = breaks.get();
-        long at = from;
-        OutputStream out = exchange.getResponseBody();
-        try {
-            while (!closed && breaks.get() == opened) {
-                List<FakeStore.Change> found =
-                        store.changes().after(ask.resource(), ask.namespace(), at, LOOK);
-                if (held.contains(ask.resource().groupResource())) {
-                    // Events are held back for now.
-                    java.util.concurrent.locks.LockSupport.parkNanos(LOOK.toNanos() / 10);
-                    continue;
-                }
-                for (FakeStore.Change change : found) {
-                    String type = type(change, wanted);
-                    if (!type.isEmpty()) {
-                        event(out, type, change.object().tree());
-                    }
-                    at = change.revision();
-                }
-            }
-        } catch (ApiException e) {
-            event(out, "ERROR", (ObjectNode) e.status());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /**
-     * The type of event for this watch: ADDED for an object that now matches the selector, DELETED
-     * for one that no longer does; empty if the object matches neither before nor after.
-     */
-    private static String type(FakeStore.Change change, Predicate<KubeObject> wanted) {
-        if (change.type().equals("ADDED") || change.type().equals("DELETED")) {
-            return wanted.test(change.object()) ? change.type() : "";
-        }
-        boolean before = wanted.test(change.before());
-        boolean now = wanted.test(change.object());
-        return before ? now ? change.type() : "DELETED" : now ? "ADDED" : "";
-    }
-
-    private static void event(OutputStream out, String type, ObjectNode object) throws IOException {
-        out.write(Json.bytes(Json.of("type", type, "object", object)));
-        out.write("\n".getBytes(StandardCharsets.US_ASCII));
-        out.flush();
-    }
-
     @Override
     public void close() {
-        closed = true;
+
         http.stop(0);
         threads.shutdownNow();
     }

@@ -2,11 +2,9 @@ package io.jarnetes.kubeclient;
 
 import io.jarnetes.kubeclient.FakeStore.Change;
 import io.jarnetes.kubemodel.Json;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /** The history of a {@link FakeStore}, which watches read and wait for. */
 final class FakeChanges {
@@ -20,6 +18,16 @@ final class FakeChanges {
 
     synchronized void add(Change change) {
         changes.add(change);
+        wake();
+    }
+
+    /** Opens at the next write or {@link #wake}. */
+    CountDownLatch next() {
+        return nextWrite;
+    }
+
+    /** Makes all watches look again. */
+    synchronized void wake() {
         CountDownLatch written = nextWrite;
         nextWrite = new CountDownLatch(1);
         written.countDown();
@@ -28,20 +36,11 @@ final class FakeChanges {
     /** Watches that start before this revision will be told that their version is too old. */
     synchronized void compact(long revision) {
         compacted = revision;
+        wake();
     }
 
-    /** The writes of a resource after a revision; waits up to {@code limit} for the first one. */
-    List<Change> after(Resource resource, String namespace, long from, Duration limit)
-            throws InterruptedException {
-        CountDownLatch written = nextWrite;
-        List<Change> found = matching(resource, namespace, from);
-        if (found.isEmpty() && written.await(limit.toNanos(), TimeUnit.NANOSECONDS)) {
-            found = matching(resource, namespace, from);
-        }
-        return found;
-    }
-
-    private synchronized List<Change> matching(Resource resource, String namespace, long from) {
+    /** The writes of a resource after a revision. */
+    synchronized List<Change> after(Resource resource, String namespace, long from) {
         if (from < compacted) {
             String message = "too old resource version: " + from;
             throw ApiException.of(

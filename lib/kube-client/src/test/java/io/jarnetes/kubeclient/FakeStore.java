@@ -59,9 +59,11 @@ public final class FakeStore {
         failures.add(new AssertionError(failure));
     }
 
-    /** What the observers have thrown. */
-    public synchronized List<AssertionError> failures() {
-        return List.copyOf(failures);
+    /** Throws the first failure of an observer or of the tested code. */
+    public synchronized void check() {
+        if (!failures.isEmpty()) {
+            throw failures.getFirst();
+        }
     }
 
     public synchronized long revision() {

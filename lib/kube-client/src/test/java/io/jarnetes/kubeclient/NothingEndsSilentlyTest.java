@@ -9,8 +9,6 @@ import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubeclient.informers.Informers;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
-import io.jarnetes.tests.support.Eventually;
-import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -20,16 +18,17 @@ import org.junit.jupiter.api.Test;
 /** An Error in an informer or work queue ends the program; after an exception they continue. */
 class NothingEndsSilentlyTest {
 
-    private final FakeStore store = new FakeStore(Clock.systemUTC(), 1);
-    @AutoClose private final FakeApiServer server = new FakeApiServer(store, List.of());
-    @AutoClose private final ApiClient client = server.client();
+    @AutoClose private final FakeCluster cluster = new FakeCluster(1, List.of());
+    @AutoClose private final ApiClient client = cluster.server().client();
     private final CompletableFuture<Throwable> fatal = new CompletableFuture<>();
     private final Supervisor supervisor = new Supervisor(Log.none(), fatal::complete);
 
     private void configMap(String name) {
-        store.put(
-                Resource.CONFIG_MAPS,
-                KubeObject.of(Json.of("metadata", Json.of("namespace", "ns", "name", name))));
+        cluster.store()
+                .put(
+                        Resource.CONFIG_MAPS,
+                        KubeObject.of(
+                                Json.of("metadata", Json.of("namespace", "ns", "name", name))));
     }
 
     @Test
@@ -49,6 +48,7 @@ class NothingEndsSilentlyTest {
     @Test
     void anExceptionInOneHandlerDoesNotAffectOthers() {
         AtomicInteger seen = new AtomicInteger();
+        cluster.follow(supervisor);
         try (Informers informers = new Informers(client, Log.none(), supervisor)) {
             Informer informer = informers.of(Resource.CONFIG_MAPS);
             informer.handle(
@@ -57,9 +57,9 @@ class NothingEndsSilentlyTest {
                     }));
             informer.handle(Informer.Handler.of(object -> seen.incrementAndGet()));
             configMap("a");
-            Eventually.until("the first object", () -> seen.get() == 1);
+            cluster.until("the first object", () -> seen.get() == 1);
             configMap("b");
-            Eventually.until("the second object", () -> seen.get() == 2);
+            cluster.until("the second object", () -> seen.get() == 2);
         }
         assertThat(fatal).isNotDone();
     }

@@ -76,13 +76,13 @@ class LeaderElectorTest {
     void expiredLeaseIsTakenOverEvenIfTheClockIsSetBack() throws Exception {
         elector("first").acquire();
         LeaderElector standby = elector("second");
-        Thread waiting = run(standby);
-        Eventually.until("the lease is seen", () -> standby.lease() != null);
+        assertThat(standby.tryOnce()).isFalse();
         wall.advance(Duration.ofHours(-2));
         monotonic.advance(Duration.ofSeconds(14));
+        assertThat(standby.tryOnce()).isFalse();
         assertThat(holder()).isEqualTo("first");
         monotonic.advance(Duration.ofSeconds(2));
-        waiting.join(Duration.ofSeconds(30));
+        standby.acquire();
         assertThat(holder()).isEqualTo("second");
         assertThat(store.get(Resource.LEASES, "kube-system", "lock").text("spec", "renewTime"))
                 .startsWith("2026-01-01T10:00:00");
@@ -92,14 +92,10 @@ class LeaderElectorTest {
     void renewedLeaseIsNotTakenOverIfTheClockIsSetForward() throws Exception {
         elector("first").acquire();
         LeaderElector standby = elector("second");
-        Thread waiting = run(standby);
-        Eventually.until("the lease is seen", () -> standby.lease() != null);
-        int asked = server.requests();
+        assertThat(standby.tryOnce()).isFalse();
         wall.advance(Duration.ofHours(2));
-        Eventually.until("more requests", () -> server.requests() > asked + 2);
+        assertThat(standby.tryOnce()).isFalse();
         assertThat(holder()).isEqualTo("first");
-        waiting.interrupt();
-        waiting.join(Duration.ofSeconds(30));
     }
 
     @Test

@@ -1,0 +1,125 @@
+package io.jarnetes.kubeclient;
+
+import io.jarnetes.base.Activity;
+import io.jarnetes.base.Supervisor;
+import io.jarnetes.kubeclient.informers.Informer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Waits until programs and their {@link FakeApiServer} have nothing left to do.
+ *
+ * <p>Activities are read one after the other, so work could move from one that isn't read yet to
+ * one that is. That would add a step. If two readings are equal and show nothing busy, there was a
+ * moment between them in which everything was at rest, and then nothing is left to wake anything.
+ */
+final class Settler {
+    /** Work that fails this often in a row, with all else at rest, stays in its backoff. */
+    private static final int RETRY_ROUNDS = 20;
+
+    /** Far more than any test gives one activity to do, so this is a loop. */
+    static final int MAX_STEPS = 10_000;
+
+    /** Only ends the wait for a thread that is blocked for good. */
+    private static final Duration BOUND = Duration.ofSeconds(90);
+
+    private static final long POLL_NANOS = 500_000;
+
+    private record Reading(
+            long revision, int requests, Map<Activity, Activity.State> states, List<String> busy) {}
+
+    private final FakeApiServer server;
+    private final List<Supervisor> programs = new CopyOnWriteArrayList<>();
+
+    Settler(FakeApiServer server) {
+        this.server = server;
+    }
+
+    void follow(Supervisor program) {
+        programs.add(program);
+    }
+
+    /** See {@link FakeCluster#settle}. */
+    void settle() {
+        Reading rest = awaitRest();
+        for (int round = 0; round < RETRY_ROUNDS; round++) {
+            rest.states().keySet().forEach(Activity::retryNow);
+            if (read().equals(rest)) {
+                return;
+            }
+            rest = awaitRest();
+        }
+    }
+
+    private Reading awaitRest() {
+        long deadline = System.nanoTime() + BOUND.toNanos();
+        Map<Activity, Long> firstSteps = new HashMap<>();
+        while (true) {
+            Reading now = read();
+            server.store().check();
+            if (now.busy().isEmpty() && now.equals(read())) {
+                return now;
+            }
+            failOnLoops(now, firstSteps);
+            if (System.nanoTime() - deadline > 0) {
+                throw new AssertionError(
+                        "not at rest after %d s: %s"
+                                .formatted(BOUND.toSeconds(), describe(now, firstSteps)));
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+    }
+
+    private static void failOnLoops(Reading now, Map<Activity, Long> firstSteps) {
+        now.states()
+                .forEach((activity, state) -> {
+                    long first = firstSteps.computeIfAbsent(activity, _ -> state.steps());
+                    // An informer's steps are revisions, which count the writes of everybody.
+                    if (!(activity instanceof Informer) && state.steps() - first > MAX_STEPS) {
+                        throw new AssertionError(
+                                "%s never comes to rest: more than %d steps"
+                                        .formatted(state.name(), MAX_STEPS));
+                    }
+                });
+    }
+
+    /** A slow loop may be idle in any one reading, so this also names what has worked. */
+    private static String describe(Reading now, Map<Activity, Long> firstSteps) {
+        List<String> worked = new ArrayList<>();
+        now.states()
+                .forEach((activity, state) -> {
+                    long steps = state.steps() - firstSteps.getOrDefault(activity, state.steps());
+                    if (steps > 0) {
+                        worked.add(state.name() + ": " + steps);
+                    }
+                });
+        return "busy are " + now.busy() + "; steps meanwhile: " + worked;
+    }
+
+    private Reading read() {
+        long revision = server.store().revision();
+        int requests = server.requests();
+        Map<Activity, Activity.State> states = new HashMap<>();
+        List<String> busy = new ArrayList<>();
+        for (Supervisor program : programs) {
+            for (Activity activity : program.activities()) {
+                Activity.State state = activity.state();
+                states.put(activity, state);
+                if (state.busy()
+                        || (activity instanceof Informer informer
+                                && !server.delivered(informer.address(), state.steps()))) {
+                    busy.add(state.name());
+                }
+            }
+        }
+        if (server.answering()) {
+            busy.add("the API server");
+        }
+        return new Reading(revision, requests, states, busy);
+    }
+}
