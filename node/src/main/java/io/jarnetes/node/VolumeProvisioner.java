@@ -140,7 +140,6 @@ public final class VolumeProvisioner implements AutoCloseable {
                         claims.add(volume.claimNamespace() + "/" + volume.claimName());
                     }
                 }));
-
         claimed.handle(Informer.Handler.of(claim -> claims.add(claim.key())));
         claims.start();
         volumes.start();

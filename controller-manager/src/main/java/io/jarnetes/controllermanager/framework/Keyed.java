@@ -14,7 +14,6 @@ import java.util.function.Function;
 public final class Keyed implements Controller {
 
     private final ReconcileLoop<String> loop;
-
     private final Pace pace = new Pace();
 
     /**
@@ -39,7 +38,6 @@ public final class Keyed implements Controller {
 
     /** Reconciles an object's own key whenever the object changes. */
     public Keyed watch(Informer informer) {
-
         informer.handle(Informer.Handler.of(object -> loop.add(object.key())));
         return this;
     }
@@ -49,7 +47,6 @@ public final class Keyed implements Controller {
      * changes.
      */
     public Keyed watch(Informer informer, Function<KubeObject, Collection<String>> concerned) {
-
         informer.handle(
                 Informer.Handler.of(object -> concerned.apply(object).forEach(this::addPaced)));
         return this;

@@ -338,7 +338,6 @@ public final class NodeLifecycleController {
 
     /** Marks pods as not ready, so that Services stop sending traffic to them. */
     private void markPodsNotReady(Node node) {
-
         for (Pod pod : Pod.all(pods.byIndex("node", node.name()))) {
             if (!pod.ready()) {
                 continue;

@@ -118,7 +118,6 @@ class CronJobControllerTest {
         for (int i = 1; i <= 3; i++) {
             minute();
             int wanted = i;
-
             world.until("job " + i, () -> jobs() == wanted && active() == wanted);
         }
         for (KubeObject job : world.store().list(Resource.JOBS, "ns")) {

@@ -117,6 +117,7 @@ class JobControllerTest {
         world.work();
         world.settle();
         world.delete(Resource.JOBS, "j");
+        world.settle();
         // Deletes the pods as the garbage collector would.
         world.pods().forEach(pod -> world.delete(Resource.PODS, pod.name()));
         world.until(
@@ -172,7 +173,6 @@ class JobControllerTest {
         world.until("the failure to be counted", () -> status("failed") == 1);
         assertThat(world.pods()).hasSize(1);
         world.advance(Duration.ofSeconds(11));
-
         world.until("another pod", () -> world.pods().size() == 2);
         world.pods().forEach(pod -> world.end(pod, "Failed"));
         world.until("the Job to fail", () -> over("Failed"));

@@ -55,7 +55,6 @@ public final class FakeApiServer implements AutoCloseable {
 
     private static final String BY_NODE = "spec.nodeName=";
     private static final String BY_NAME = "metadata.name=";
-
     private static final Set<String> OF_NAMESPACES = Set.of("status", "finalize");
 
     private final FakeStore store;
@@ -351,7 +350,6 @@ public final class FakeApiServer implements AutoCloseable {
 
     @Override
     public void close() {
-
         http.stop(0);
         threads.shutdownNow();
     }

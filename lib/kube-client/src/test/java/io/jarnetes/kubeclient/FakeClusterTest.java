@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -26,25 +25,21 @@ class FakeClusterTest {
     private final Informers informers = new Informers(client, Log.none(), cluster.supervisor());
 
     private final Tasks tasks = Tasks.of("tasks", cluster.supervisor());
-    private ReconcileLoop<String> loop;
+    private ReconcileLoop.Reconciler<String> reconciler = _ -> {};
 
-    @AfterEach
-    void close() {
-        if (loop != null) {
-            loop.close();
-        }
-    }
+    @AutoClose
+    private final ReconcileLoop<String> loop =
+            new ReconcileLoop<>(
+                    "maps",
+                    2,
+                    cluster.time(),
+                    Log.none(),
+                    cluster.supervisor(),
+                    key -> reconciler.reconcile(key));
 
-    private void start(ReconcileLoop.Reconciler<String> reconciler) {
-        loop =
-                new ReconcileLoop<>(
-                                "maps",
-                                2,
-                                cluster.time(),
-                                Log.none(),
-                                cluster.supervisor(),
-                                reconciler)
-                        .start();
+    private void start(ReconcileLoop.Reconciler<String> work) {
+        reconciler = work;
+        loop.start();
     }
 
     private void create(String name) {
