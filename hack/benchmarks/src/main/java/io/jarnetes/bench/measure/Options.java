@@ -35,7 +35,7 @@ public final class Options {
 
             With flags but no area, all areas are measured. The variable RESULTS names another file.
 
-            areas:\s\
+            areas:\
             """;
 
     private final List<Section> sections;
@@ -66,7 +66,7 @@ public final class Options {
         List<Section> all = List.of(Section.values());
         String area = names.isEmpty() ? "" : names.getFirst();
         List<Section> ofArea = all.stream().filter(each -> each.area().equals(area)).toList();
-        require(!ofArea.isEmpty(), USAGE + String.join(" ", areasOf(all)));
+        require(!ofArea.isEmpty(), USAGE + " " + String.join(" ", areasOf(all)));
         List<String> known = ofArea.stream().map(Section::part).toList();
         List<String> parts = names.size() == 1 ? known : names.subList(1, names.size());
         String hint =
