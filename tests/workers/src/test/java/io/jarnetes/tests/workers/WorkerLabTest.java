@@ -56,7 +56,7 @@ class WorkerLabTest {
         lab.tools().until("curl -sm 5 --noproxy '*' " + published, "second\n"::equals);
     }
 
-    /** The README's commands, with the image that needs no internet. */
+    /** A user's first commands, with the image that needs no internet. */
     @Test
     void aDeploymentIsExposedInTheToolsShell() {
         String typed =
