@@ -140,7 +140,9 @@ class TestRunTest {
     @Test
     void theLastLinesCountTestsAndCasesThatWereLeftOut() throws IOException {
         String module = "[ERROR] Tests run: 10, Failures: 2, Errors: 1, Skipped: 1";
-        write("maven-unit.log", (module + ", Time elapsed: 1 s -- in a.ATest\n" + module + "\n").repeat(2));
+        write(
+                "maven-unit.log",
+                (module + ", Time elapsed: 1 s -- in a.ATest\n" + module + "\n").repeat(2));
         write("left-out", "3 ways\n4 lessons\n");
         Tools.Result result = run("logs=.; . hack/lib/report; print_totals");
         assertThat(result.status()).isEqualTo(1);

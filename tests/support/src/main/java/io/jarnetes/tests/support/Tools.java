@@ -30,7 +30,7 @@ public final class Tools {
     /** Tools for the control plane that has this kubeconfig in its data directory. */
     public static Tools ofUp(Path kubeconfig) {
         try {
-            return ofEnv(Files.readString(kubeconfig.getParent().resolveSibling("jarnetes.env")));
+            return ofEnv(Files.readString(kubeconfig.resolveSibling("../jarnetes.env")));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -22,7 +22,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,21 +57,23 @@ class ForeignFileTest {
             List<String> lines = new ArrayList<>();
             Cursor names = tx.cursor();
             for (boolean on = names.first(); on; on = names.next()) {
-                lines(tx.bucket(names.keyBytes()), names.keyBytes(), "", lines);
+                lines(requireNonNull(tx.bucket(names.keyBytes())), names.keyBytes(), "", lines);
             }
             return lines;
         });
     }
 
-    private static void lines(
-            @Nullable Bucket bucket, byte[] name, String above, List<String> lines) {
-        assertThat(bucket).isNotNull();
+    private static void lines(Bucket bucket, byte[] name, String above, List<String> lines) {
         String path = above + "/" + HEX.formatHex(name);
         lines.add(path + " = " + Long.toUnsignedString(bucket.sequence()));
         Cursor cursor = bucket.cursor();
         for (boolean on = cursor.first(); on; on = cursor.next()) {
             if (cursor.isBucket()) {
-                lines(bucket.bucket(cursor.keyBytes()), cursor.keyBytes(), path, lines);
+                lines(
+                        requireNonNull(bucket.bucket(cursor.keyBytes())),
+                        cursor.keyBytes(),
+                        path,
+                        lines);
             } else {
                 String key = HEX.formatHex(cursor.keyBytes());
                 lines.add(path + " " + key + " " + hash(cursor.valueBytes()));

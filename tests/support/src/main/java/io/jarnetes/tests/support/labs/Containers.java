@@ -1,5 +1,6 @@
 package io.jarnetes.tests.support.labs;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.DockerClient;
@@ -39,8 +40,8 @@ public final class Containers {
     public static Tools.Result run(GenericContainer<?> container) {
         try (container) {
             container.withStartupCheckStrategy(new HasEnded().withTimeout(LIMIT)).start();
-            long status = container.getCurrentContainerInfo().getState().getExitCodeLong();
-            return new Tools.Result(container.getLogs(), (int) status);
+            Long status = container.getCurrentContainerInfo().getState().getExitCodeLong();
+            return new Tools.Result(container.getLogs(), requireNonNull(status).intValue());
         }
     }
 
