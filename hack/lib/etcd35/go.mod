@@ -5,6 +5,9 @@ module jarnetes.io/hack/etcd35
 
 go 1.25.0
 
+// Go 1.26 redirects with 307, where the Go of etcd 3.5's releases uses 301.
+godebug httpmuxgo121=1
+
 tool (
 	go.etcd.io/etcd/etcdctl/v3
 	go.etcd.io/etcd/etcdutl/v3

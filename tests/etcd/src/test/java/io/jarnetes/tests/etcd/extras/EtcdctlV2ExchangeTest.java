@@ -30,6 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("exchange")
 class EtcdctlV2ExchangeTest {
+    private static final Path COMMANDS = Path.of("src/test/testdata/etcdctl-v2");
+
     @TempDir Path folder;
 
     /** An etcdctl that always speaks v2. */
@@ -60,7 +62,7 @@ class EtcdctlV2ExchangeTest {
     void outputIsTheSameAsUpstreams(String version, String theme) {
         List<String> commands =
                 Play.commands(
-                        EtcdctlTranscriptTest.COMMANDS.resolve("v2/" + theme + ".txt"), version);
+                        COMMANDS.resolve(theme + ".txt"), version);
         ServerProgram upstream = ServerProgram.theirs(version);
         Ctl debian = new Ctl.Theirs(version);
         String theirs = said(debian, upstream, commands, "theirs");
