@@ -18,10 +18,7 @@ import java.util.function.ToIntFunction;
 public final class EtcdctlProgram implements Program {
     private static final int OUT_BYTES = 1 << 16;
 
-    /** The exit status that shells report for a program that was ended by SIGINT. */
-    private static final int INTERRUPTED = 130;
-
-    /** The same for SIGPIPE. */
+    /** The exit status that shells report for a program that was ended by SIGPIPE. */
     private static final int BROKEN_PIPE = 141;
 
     private final InputStream in;
@@ -97,7 +94,7 @@ public final class EtcdctlProgram implements Program {
         stop.asked()
                 .thenRun(() -> {
                     if (!stop.isHandled()) {
-                        status.complete(INTERRUPTED);
+                        status.complete(Tool.Stop.INTERRUPTED);
                     }
                 });
         try {

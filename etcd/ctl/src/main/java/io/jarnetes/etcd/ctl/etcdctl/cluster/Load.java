@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import io.jarnetes.etcd.ctl.client.Client;
 import io.jarnetes.etcd.ctl.client.ClientException;
 import io.jarnetes.etcd.ctl.client.Method;
+import io.jarnetes.etcd.ctl.command.ExitException;
+import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.text.Bytes;
 import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
@@ -13,7 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
@@ -42,6 +47,7 @@ record Load(
     record Result(double rate, double slowest, double deviation, Map<String, Integer> errors) {}
 
     private static final double NANOS = 1e9;
+    private static final long LAST_WRITES_SECONDS = 5;
 
     /** Writes at a fixed rate for this time. */
     static Load ofRate(CheckCommands.Options options, CheckCommands.Model model, Duration time) {
@@ -59,29 +65,33 @@ record Load(
         return new Load(options, model.clients(), model.pairs(), 0, 512, 512);
     }
 
+    /**
+     * @throws ExitException on SIGINT or SIGTERM, so that the caller can still delete the keys
+     */
     Result run() {
+        CompletableFuture<Void> stop = options.session().tool().stop().handle();
         Progress progress = new Progress(options.session().tool(), false);
         AtomicLong next = new AtomicLong();
         List<Long> times = new ArrayList<>();
         Map<String, Integer> errors = new TreeMap<>();
         long began = System.nanoTime();
-        List<Thread> threads = new ArrayList<>();
+        CompletableFuture<?>[] writers = new CompletableFuture<?>[clients];
+        ThreadFactory threads = Thread.ofPlatform().daemon().name("etcdctl-load-", 0).factory();
         for (int i = 0; i < clients; i++) {
-            threads.add(
-                    Thread.ofPlatform()
-                            .daemon()
-                            .name("etcdctl-load-" + i)
-                            .start(() -> write(began, next, times, errors, progress)));
+            writers[i] =
+                    CompletableFuture.runAsync(
+                            () -> write(began, next, times, errors, progress),
+                            task -> threads.newThread(task).start());
         }
-        try {
-            for (Thread thread : threads) {
-                thread.join();
-            }
-        } catch (InterruptedException e) {
-            threads.forEach(Thread::interrupt);
-            Thread.currentThread().interrupt();
-        }
+        CompletableFuture<Void> all = CompletableFuture.allOf(writers);
+        CompletableFuture.anyOf(all, stop).join();
+        // A write that is still under way would leave its key behind, but a cluster may never
+        // answer.
+        all.completeOnTimeout(null, LAST_WRITES_SECONDS, TimeUnit.SECONDS).join();
         progress.end();
+        if (stop.isDone()) {
+            throw new ExitException(Tool.Stop.INTERRUPTED);
+        }
         synchronized (times) {
             return result(times, errors, (System.nanoTime() - began) / NANOS);
         }
@@ -97,7 +107,7 @@ record Load(
         try (Client client = options.session().client()) {
             for (long i = next.getAndIncrement(); i < writes; i = next.getAndIncrement()) {
                 awaitTurn(began, i);
-                if (Thread.currentThread().isInterrupted()) {
+                if (options.session().tool().stop().asked().isDone()) {
                     return;
                 }
                 long start = System.nanoTime();
@@ -127,9 +137,7 @@ record Load(
             return;
         }
         long due = began + (long) (number * NANOS / rate);
-        for (long left = due - System.nanoTime();
-                left > 0 && !Thread.currentThread().isInterrupted();
-                left = due - System.nanoTime()) {
+        for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
             LockSupport.parkNanos(left);
         }
     }
@@ -144,7 +152,7 @@ record Load(
         return Bytes.raw(options.prefix().get()).concat(ByteString.copyFrom(bytes));
     }
 
-    private static Result result(List<Long> times, Map<String, Integer> errors, double seconds) {
+    static Result result(List<Long> times, Map<String, Integer> errors, double seconds) {
         double average = times.stream().mapToLong(Long::longValue).average().orElse(0) / NANOS;
         double slowest = times.stream().mapToLong(Long::longValue).max().orElse(0) / NANOS;
         double squares =

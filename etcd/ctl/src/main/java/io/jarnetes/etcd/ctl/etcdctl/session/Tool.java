@@ -50,6 +50,9 @@ public record Tool(
      * way.
      */
     public static final class Stop {
+        /** The exit status that shells report for a program that was ended by SIGINT. */
+        public static final int INTERRUPTED = 130;
+
         private static final long CLOSE_MILLIS = 200;
 
         private final CompletableFuture<Void> asked;
