@@ -128,6 +128,11 @@ public final class Backup {
                     to + " already contains a write-ahead log; choose another directory");
         }
         disk.createDirectories(target);
+        if (plan.withV3()) {
+            // This comes first, so that a running member's lock leaves the target empty for a
+            // retry.
+            copy(source.resolve("db"), target.resolve("db"));
+        }
         WalSnapshot begin = snapshot(Wal.validSnapshots(disk, from));
         WalContents contents = Wal.read(disk, from, begin);
         database(contents.hardState());
@@ -207,9 +212,6 @@ public final class Backup {
 
     private void database(HardState state) {
         Path copy = target.resolve("db");
-        if (plan.withV3()) {
-            copy(source.resolve("db"), copy);
-        }
         try (Backend backend =
                 Backend.open(disk, copy, Options.DEFAULTS, BackendOptions.defaults())) {
             for (Bucket bucket : List.of(Bucket.MEMBERS, Bucket.MEMBERS_REMOVED, Bucket.CLUSTER)) {
@@ -235,14 +237,15 @@ public final class Backup {
     }
 
     private void copy(Path from, Path to) {
-        // Keys may be secrets: the disk makes files that only their owner reads.
-        disk.open(to, OpenMode.CREATE_NEW).close();
         Options reading = Options.DEFAULTS.withReadOnly(true).withLockTimeout(PATIENCE);
         try (Backend backend = Backend.open(disk, from, reading, BackendOptions.defaults());
-                Backend.Snapshot snapshot = backend.snapshot();
-                FileChannel file = FileChannel.open(to, StandardOpenOption.WRITE)) {
-            snapshot.writeTo(file);
-            file.force(true);
+                Backend.Snapshot snapshot = backend.snapshot()) {
+            // Keys may be secrets: the disk makes files that only their owner reads.
+            disk.open(to, OpenMode.CREATE_NEW).close();
+            try (FileChannel file = FileChannel.open(to, StandardOpenOption.WRITE)) {
+                snapshot.writeTo(file);
+                file.force(true);
+            }
         } catch (FileLockedException e) {
             throw new ExitException(
                     ExitException.ERROR,
