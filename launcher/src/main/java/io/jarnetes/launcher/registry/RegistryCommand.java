@@ -13,6 +13,7 @@ import io.jarnetes.launcher.text.UserException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code jarnetes registry}: shows as objects what API servers store in etcd. */
 public final class RegistryCommand extends OwnCommand {
@@ -171,9 +172,18 @@ public final class RegistryCommand extends OwnCommand {
         if (then.found() == null && now.found() == null) {
             throw registry.missing(key, to);
         }
-        out.diff(
-                new RegistryOutput.Side(key, from, registry.object(then.found())),
-                new RegistryOutput.Side(key, to, registry.object(now.found())));
+        out.diff(side(registry, key, from, then), side(registry, key, to, now));
+    }
+
+    private static RegistryOutput.Side side(
+            Registry registry, String key, long revision, State state) {
+        ObjectNode object = registry.object(state.found());
+        if (object == null && state.found() != null) {
+            throw new UserException(
+                    "%s isn't an object at revision %d; `jarnetes registry get %s --rev %d` shows its value"
+                            .formatted(key, revision, key, revision));
+        }
+        return new RegistryOutput.Side(key, revision, object);
     }
 
     /** Turns errors of etcd into messages that say what to do. */
