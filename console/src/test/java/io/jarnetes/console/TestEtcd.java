@@ -19,6 +19,7 @@ import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +41,7 @@ final class TestEtcd implements AutoCloseable {
     /**
      * @param ports a client's and a peer's port for each member of the cluster
      */
-    TestEtcd(Path dir, List<Integer> ports, int member) {
+    TestEtcd(Path dir, List<Integer> ports, int member, String... flags) {
         url = url(ports.get(2 * member));
         String peer = url(ports.get(2 * member + 1));
         String cluster =
@@ -48,16 +49,18 @@ final class TestEtcd implements AutoCloseable {
                         .mapToObj(i -> "m" + i + "=" + url(ports.get(2 * i + 1)))
                         .collect(Collectors.joining(","));
         List<String> args =
-                List.of(
-                        "--name=m" + member,
-                        "--data-dir=" + dir.resolve("m" + member),
-                        "--listen-client-urls=" + url,
-                        "--advertise-client-urls=" + url,
-                        "--listen-peer-urls=" + peer,
-                        "--initial-advertise-peer-urls=" + peer,
-                        "--initial-cluster=" + cluster,
-                        "--max-txn-ops=5000",
-                        "--log-level=error");
+                new ArrayList<>(
+                        List.of(
+                                "--name=m" + member,
+                                "--data-dir=" + dir.resolve("m" + member),
+                                "--listen-client-urls=" + url,
+                                "--advertise-client-urls=" + url,
+                                "--listen-peer-urls=" + peer,
+                                "--initial-advertise-peer-urls=" + peer,
+                                "--initial-cluster=" + cluster,
+                                "--max-txn-ops=5000",
+                                "--log-level=error"));
+        args.addAll(List.of(flags));
         running =
                 new FutureTask<>(() ->
                         new EtcdProgram()
@@ -95,15 +98,19 @@ final class TestEtcd implements AutoCloseable {
         return client.kv().txn(new Op.Txn(List.of(), ops, List.of())).join().header().revision();
     }
 
-    void save(Path file) throws Exception {
+    void save(Path file) {
+        etcdctl("snapshot", "save", file.toString());
+    }
+
+    void etcdctl(String... words) {
         PrintStream quiet = new PrintStream(OutputStream.nullOutputStream());
         List<String> args =
-                List.of(
-                        "--endpoints=" + url,
-                        "--dial-timeout=60s",
-                        "snapshot",
-                        "save",
-                        file.toString());
+                new ArrayList<>(
+                        List.of(
+                                "--endpoints=" + url,
+                                "--dial-timeout=60s",
+                                "--command-timeout=60s"));
+        args.addAll(List.of(words));
         assertThat(
                         new EtcdctlProgram(InputStream.nullInputStream())
                                 .run(
