@@ -93,6 +93,8 @@ public final class Hand implements AutoCloseable {
                     .range(RangeRequest.newBuilder().setKey(utf8("serves")).build());
             return true;
         } catch (StatusRuntimeException e) {
+            // After a refused connection, gRPC would wait a second before it tries again.
+            channel.resetConnectBackoff();
             return !NOT_SERVING.contains(e.getStatus().getCode());
         }
     }
