@@ -2,6 +2,7 @@ package io.jarnetes.tests.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("scripts")
 class DebianScriptsTest {
 
-    private static final Path DEBIAN = Path.of("src/debian").toAbsolutePath().normalize();
+    private static final Path DEBIAN = Checkout.path("launcher/src/debian");
 
     @TempDir Path root;
 
