@@ -103,8 +103,7 @@ class WorkshopTest {
     void etcdHoldsItAll() {
         String status = tools.ok("etcdctl endpoint status --cluster -w table");
         assertThat(status.lines().filter(line -> line.contains("https://"))).hasSize(3);
-        // The tables of Debian's etcdctl have other borders than those of upstream's own builds.
-        assertThat(status.lines().filter(line -> line.matches(".*[|│] +true [|│] +false [|│].*")))
+        assertThat(status.lines().filter(line -> line.matches(".*[|] +true [|] +false [|].*")))
                 .hasSize(1);
         assertThat(tools.ok("etcdctl get /registry --prefix --keys-only"))
                 .contains("/registry/namespaces/workshop", "/registry/deployments/workshop/nginx");

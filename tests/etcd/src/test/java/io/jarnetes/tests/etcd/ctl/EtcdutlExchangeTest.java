@@ -80,12 +80,7 @@ class EtcdutlExchangeTest {
 
     private static void sameStatus(String version, Path file) {
         boolean old = !version.equals("3.6");
-        // Debian's 3.5 draws its tables with another library than upstream's own build.
-        List<String> formats =
-                old
-                        ? List.of("simple", "json", "fields", "protobuf")
-                        : List.of("simple", "json", "fields", "table", "protobuf");
-        for (String format : formats) {
+        for (String format : List.of("simple", "json", "fields", "table", "protobuf")) {
             String[] args = {"snapshot", "status", file.toString(), "-w", format};
             String[] compatible = {
                 "snapshot",

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Debian's etcdctl with certificates as they are common in practice, against this project's member.
+ * Upstream's etcdctl with certificates as they are common in practice, against our member.
  */
 @Tag("etcd")
 final class ClientCertificatesPeersTest {

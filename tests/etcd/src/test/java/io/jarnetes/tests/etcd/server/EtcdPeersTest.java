@@ -72,7 +72,7 @@ class EtcdPeersTest {
         return out;
     }
 
-    /** Debian's etcd as a process. */
+    /** Upstream's etcd as a process. */
     private Process debian(EtcdConfig config, String initialCluster, String state)
             throws IOException {
         return new ProcessBuilder(

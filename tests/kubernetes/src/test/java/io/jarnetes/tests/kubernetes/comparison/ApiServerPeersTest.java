@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests API servers on Debian's etcd. */
+/** Tests API servers on upstream's etcd. */
 @Tag("kubernetes")
 class ApiServerPeersTest {
 

@@ -19,8 +19,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
 /**
- * A cluster with members of both implementations on loopback, with the same flags. Debian's etcdctl
- * is its client.
+ * A cluster with members of both implementations on loopback, with the same flags. Upstream's
+ * etcdctl is its client.
  */
 public final class Cluster implements AutoCloseable {
     private static final String TOKEN = "mixed";
@@ -169,7 +169,7 @@ public final class Cluster implements AutoCloseable {
         return endpoints.computeIfAbsent(node.clientUrl(), Endpoint::new);
     }
 
-    /** Debian's etcdctl, with all running members as endpoints. */
+    /** Upstream's etcdctl, with all running members as endpoints. */
     public Etcdctl ctl() {
         return Etcdctl.of(upstream, running().stream().map(Node::clientUrl).toList());
     }

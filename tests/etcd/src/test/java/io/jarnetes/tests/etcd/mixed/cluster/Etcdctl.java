@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Debian's etcdctl.
+ * Upstream's etcdctl.
  *
  * @param program the path of its file
  * @param globals flags for every call
