@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Upstream's API server and ours, with the flags and users of {@link ServedApi}. They store JSON in
- * one etcd, each below its own prefix. A test class with the tag "peers" and
+ * one etcd, each below its own prefix. A test class with the tag "kubernetes" and
  * {@code @ExtendWith(ServerPair.Shared.class)} gets the pair as a parameter.
  */
 final class ServerPair implements AutoCloseable {
