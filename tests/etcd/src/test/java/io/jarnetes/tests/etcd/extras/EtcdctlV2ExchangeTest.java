@@ -60,9 +60,7 @@ class EtcdctlV2ExchangeTest {
     @ParameterizedTest
     @MethodSource("themes")
     void outputIsTheSameAsUpstreams(String version, String theme) {
-        List<String> commands =
-                Play.commands(
-                        COMMANDS.resolve(theme + ".txt"), version);
+        List<String> commands = Play.commands(COMMANDS.resolve(theme + ".txt"), version);
         ServerProgram upstream = ServerProgram.theirs(version);
         Ctl debian = new Ctl.Theirs(version);
         String theirs = said(debian, upstream, commands, "theirs");

@@ -19,9 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Upstream's etcdctl with certificates as they are common in practice, against our member.
- */
+/** Upstream's etcdctl with certificates as they are common in practice, against our member. */
 @Tag("etcd")
 final class ClientCertificatesPeersTest {
     private static final String RSA = "RSA -pkeyopt rsa_keygen_bits:2048";
