@@ -8,7 +8,6 @@ import io.jarnetes.apiserver.schema.codec.DecodeException;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.schema.defaults.Defaulting;
-import io.jarnetes.apiserver.server.audit.AuditLog;
 import io.jarnetes.apiserver.server.audit.AuditPolicy;
 import io.jarnetes.apiserver.server.audit.AuditPolicyFile;
 import io.jarnetes.apiserver.server.audit.AuditSink;
@@ -21,9 +20,13 @@ import io.jarnetes.apiserver.server.http.Auditor;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.webhook.KubeconfigServer;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.log.RotatedFile;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import jakarta.inject.Inject;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -74,9 +77,7 @@ final class AuditSetup {
         AuditPolicy policy = AuditPolicyFile.read(policyFile, log);
         List<AuditSink> sinks = new ArrayList<>();
         if (!config.log().isEmpty()) {
-            sinks.add(
-                    delivered(
-                            config.toLog(), new LogSink(file(config), config.legacy(), log), log));
+            sinks.add(delivered(config.toLog(), new LogSink(file(), config.legacy(), log), log));
         }
         Path webhook = config.webhook();
         if (webhook != null) {
@@ -102,16 +103,16 @@ final class AuditSetup {
         }
     }
 
-    private static AuditLog file(ApiServerConfig.Audit config) throws IOException {
-        return config.log().equals("-")
-                ? AuditLog.to(System.out)
-                : AuditLog.open(
-                        Path.of(config.log()),
-                        new AuditLog.Limits(
-                                config.maxBytes(),
-                                config.maxBackups(),
-                                config.maxAge(),
-                                config.compress()));
+    private OutputStream file() throws IOException {
+        if (!config.log().equals("-")) {
+            return new RotatedFile(Path.of(config.log()), config.limits(), Clock.systemUTC());
+        }
+        return new PrintStream(System.out, true, StandardCharsets.UTF_8) {
+            @Override
+            public void close() {
+                // The standard output belongs to the whole process.
+            }
+        };
     }
 
     private static AuditSink delivered(

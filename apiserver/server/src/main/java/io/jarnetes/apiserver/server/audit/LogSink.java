@@ -2,20 +2,22 @@ package io.jarnetes.apiserver.server.audit;
 
 import io.jarnetes.base.log.Log;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Writes events to a file, one on each line. */
 public final class LogSink implements AuditSink {
 
-    private final AuditLog out;
+    private final OutputStream out;
     private final boolean legacy;
     private final Log log;
 
     /**
+     * @param out not buffered, and safe for several threads; every line is one write
      * @param legacy whether lines are {@code --audit-log-format=legacy} instead of JSON
      */
-    public LogSink(AuditLog out, boolean legacy, Log log) {
+    public LogSink(OutputStream out, boolean legacy, Log log) {
         this.out = out;
         this.legacy = legacy;
         this.log = log;

@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.server.authorization.modes.AuthorizerFile;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
 import io.jarnetes.apiserver.server.nodes.KubeletConfig;
 import io.jarnetes.apiserver.server.regexp.GoRegexp;
+import io.jarnetes.base.log.RotatedFile;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.net.proxy.ReverseProxy;
 import java.net.InetAddress;
@@ -267,7 +268,6 @@ public record ApiServerConfig(
      * @param policy null to record nothing
      * @param log the file, {@code -} for the standard output, empty for none
      * @param legacy whether its lines are in the old format
-     * @param maxBytes see {@link io.jarnetes.apiserver.server.audit.AuditLog.Limits}
      * @param webhook a kubeconfig file for a server that receives the events; null for none
      * @param webhookBackoff how long the server isn't called after a failure
      */
@@ -275,10 +275,7 @@ public record ApiServerConfig(
             @Nullable Path policy,
             String log,
             boolean legacy,
-            long maxBytes,
-            int maxBackups,
-            Duration maxAge,
-            boolean compress,
+            RotatedFile.Limits limits,
             AuditDelivery toLog,
             @Nullable Path webhook,
             Duration webhookBackoff,

@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.options;
 import io.jarnetes.apiserver.server.audit.BufferedSink;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
+import io.jarnetes.base.log.RotatedFile;
 import java.time.Duration;
 import java.util.List;
 
@@ -169,10 +170,11 @@ final class AuditFlags {
                 Flag.path(policy),
                 path.get(),
                 format.get().equals("legacy"),
-                (long) maxMegabytes.get() * MEGABYTE,
-                maxBackups.get(),
-                Duration.ofDays(maxDays.get()),
-                compress.get(),
+                new RotatedFile.Limits(
+                        (long) maxMegabytes.get() * MEGABYTE,
+                        maxBackups.get(),
+                        Duration.ofDays(maxDays.get()),
+                        compress.get()),
                 toLog.config(),
                 Flag.path(webhook),
                 backoff.get(),

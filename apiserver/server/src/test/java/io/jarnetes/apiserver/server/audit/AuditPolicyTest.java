@@ -10,13 +10,8 @@ import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.log.Log;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -80,24 +75,6 @@ class AuditPolicyTest {
                     """)
     void invalidPoliciesGetUpstreamsErrors(String policy, String why) {
         assertThatThrownBy(() -> parse(policy, Log.none())).hasMessage(why);
-    }
-
-    @Test
-    void aFullLogFileIsRotated(@TempDir Path dir) throws Exception {
-        Path file = dir.resolve("audit.log");
-        try (AuditLog log = AuditLog.open(file, new AuditLog.Limits(10, 1, Duration.ZERO, false))) {
-            for (int i = 0; i < 4; i++) {
-                log.write(("line " + i + "\n").getBytes(StandardCharsets.UTF_8));
-            }
-        }
-        assertThat(Files.readString(file)).isEqualTo("line 3\n");
-        assertThat(names(dir)).isEqualTo(2);
-    }
-
-    private static long names(Path dir) throws Exception {
-        try (Stream<Path> all = Files.list(dir)) {
-            return all.count();
-        }
     }
 
     private static AuditPolicy parse(String fields, Log log) {

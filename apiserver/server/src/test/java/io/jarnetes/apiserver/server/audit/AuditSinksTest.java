@@ -9,14 +9,12 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.tests.support.Eventually;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -161,26 +159,6 @@ class AuditSinksTest {
             assertThat(sink.write(List.of(id(1)))).isFalse();
             assertThat(hook.asked()).hasSize(5);
         }
-    }
-
-    @Test
-    void rotatedFilesAreCompressed() throws Exception {
-        Path file = dir.resolve("audit.log");
-        try (AuditLog log = AuditLog.open(file, new AuditLog.Limits(5, 0, Duration.ZERO, true))) {
-            log.write("one\n".getBytes(StandardCharsets.UTF_8));
-            log.write("two\n".getBytes(StandardCharsets.UTF_8));
-            Eventually.until(
-                    "the compressed file",
-                    () -> {
-                        try (Stream<Path> files = Files.list(dir)) {
-                            List<String> names =
-                                    files.map(each -> each.getFileName().toString()).toList();
-                            return names.size() == 2
-                                    && names.stream().anyMatch(name -> name.endsWith(".log.gz"));
-                        }
-                    });
-        }
-        assertThat(file).hasContent("two\n");
     }
 
     @Test

@@ -173,7 +173,7 @@ class ApiServerFlagsTest {
     @Test
     void defaultsProtect() throws FlagException {
         assertThat(config().authentication().anonymous()).as("with AlwaysAllow").isFalse();
-        assertThat(config().audit().maxBytes()).isEqualTo(100 << 20);
+        assertThat(config().audit().limits().maxBytes()).isEqualTo(100 << 20);
         assertThat(config("--service-account-issuer=old").tokens().audiences())
                 .containsExactly("https://issuer", "old");
         assertThat(

@@ -81,9 +81,8 @@ record EtcdLog(Log log, List<OutputStream> files) implements AutoCloseable {
             if (isFile(output)) {
                 OutputStream file =
                         flags.rotation.get()
-                                ? new RotatedFile(
-                                        Path.of(output),
-                                        LogRotation.parse(flags.rotationConfig.get()))
+                                ? LogRotation.parse(flags.rotationConfig.get())
+                                        .open(Path.of(output))
                                 : new BufferedOutputStream(
                                         Files.newOutputStream(
                                                 Path.of(output),
@@ -114,7 +113,7 @@ record EtcdLog(Log log, List<OutputStream> files) implements AutoCloseable {
         }
     }
 
-    /** Writes everything to all its outputs. */
+    /** Writes everything to all its outputs, even if one of them fails. */
     private static final class Tee extends OutputStream {
         private final List<OutputStream> targets;
 
@@ -124,22 +123,22 @@ record EtcdLog(Log log, List<OutputStream> files) implements AutoCloseable {
 
         @Override
         public void write(int b) throws IOException {
-            for (OutputStream target : targets) {
-                target.write(b);
-            }
+            write(new byte[] {(byte) b}, 0, 1);
         }
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
+            IOException failure = null;
             for (OutputStream target : targets) {
-                target.write(bytes, offset, length);
+                try {
+                    target.write(bytes, offset, length);
+                    target.flush();
+                } catch (IOException e) {
+                    failure = e;
+                }
             }
-        }
-
-        @Override
-        public void flush() throws IOException {
-            for (OutputStream target : targets) {
-                target.flush();
+            if (failure != null) {
+                throw failure;
             }
         }
     }

@@ -1,6 +1,13 @@
 package io.jarnetes.etcd.server.program;
 
+import io.jarnetes.base.log.RotatedFile;
 import io.jarnetes.etcd.server.config.BootException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Map;
 import tools.jackson.core.JacksonException;
@@ -23,6 +30,7 @@ record LogRotation(
                     + " \"compress\": false}";
 
     private static final int DEFAULT_MEGABYTES = 100;
+    private static final long MEGABYTE = 1024 * 1024;
 
     /**
      * @throws BootException if the text isn't a JSON object or a value has the wrong type
@@ -45,6 +53,17 @@ record LogRotation(
                 number(tree, "maxbackups"),
                 isTrue(tree, "localtime"),
                 isTrue(tree, "compress"));
+    }
+
+    RotatedFile open(Path file) throws IOException {
+        return new RotatedFile(
+                file,
+                new RotatedFile.Limits(
+                        maxMegabytes * MEGABYTE,
+                        maxBackups,
+                        Duration.ofDays(Math.max(maxDays, 0)),
+                        compress),
+                Clock.system(localTime ? ZoneId.systemDefault() : ZoneOffset.UTC));
     }
 
     private static int number(JsonNode tree, String name) {
