@@ -14,6 +14,7 @@ import io.jarnetes.kubeclient.EventRecorder;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.ServiceAccountClients;
 import io.jarnetes.kubeclient.StoppedException;
+import io.jarnetes.kubeclient.Tasks;
 import io.jarnetes.kubeclient.component.ComponentFlags;
 import io.jarnetes.kubeclient.component.LeaderElector;
 import io.jarnetes.kubeclient.component.ServingConfig;
@@ -57,10 +58,12 @@ public final class ControllerManager implements AutoCloseable {
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
     private final @Nullable ServingEndpoint serving;
     private final EventRecorder elections;
+    private final Tasks starts;
     private final Thread thread;
     private final Thread starter;
 
-    private ControllerManager(ControllerManagerConfig config, ServerTime time, Log log)
+    private ControllerManager(
+            ControllerManagerConfig config, ServerTime time, Clock monotonic, Log log)
             throws IOException {
         this.config = config;
         this.clock = time.clock();
@@ -80,7 +83,7 @@ public final class ControllerManager implements AutoCloseable {
                         informers,
                         config.settings(),
                         time,
-                        Watchdog.clock(),
+                        monotonic,
                         log,
                         supervisor);
         ServingConfig server = config.serving();
@@ -94,9 +97,10 @@ public final class ControllerManager implements AutoCloseable {
             closeClients();
             throw e;
         }
+        this.starts = Tasks.of(NAME, supervisor);
         this.elections = elections(config.leaderElection());
         this.thread = supervisor.thread(NAME + "-election", this::run);
-        this.starter = Thread.ofVirtual().name(NAME).unstarted(supervisor.vital(this::lead));
+        this.starter = starts.thread(this::lead);
     }
 
     private ServiceAccountClients accounts(ServerTime time) throws IOException {
@@ -111,8 +115,17 @@ public final class ControllerManager implements AutoCloseable {
      */
     public static ControllerManager start(ControllerManagerConfig config, ServerTime time, Log log)
             throws IOException {
+        return start(config, time, Watchdog.clock(), log);
+    }
+
+    /**
+     * @param monotonic measures how long a node has been silent or gone
+     */
+    public static ControllerManager start(
+            ControllerManagerConfig config, ServerTime time, Clock monotonic, Log log)
+            throws IOException {
         checkRanges(config);
-        ControllerManager manager = new ControllerManager(config, time, log);
+        ControllerManager manager = new ControllerManager(config, time, monotonic, log);
         manager.thread.start();
         return manager;
     }
@@ -131,6 +144,10 @@ public final class ControllerManager implements AutoCloseable {
      */
     public CompletableFuture<Void> lost() {
         return lost;
+    }
+
+    public Supervisor supervisor() {
+        return supervisor;
     }
 
     private void fatal(Throwable failure) {
@@ -255,7 +272,7 @@ public final class ControllerManager implements AutoCloseable {
     private void makeAccounts(ServiceAccountClients all, Informer known) {
         for (String account : Catalog.accounts()) {
             if (known.get(ServiceAccountClients.NAMESPACE, account).isEmpty()) {
-                Thread.ofVirtual().start(supervisor.vital(() -> makeAccount(all, account)));
+                starts.start(() -> makeAccount(all, account));
             }
         }
     }

@@ -146,7 +146,7 @@ public final class SimulatedNodes implements AutoCloseable {
         }
     }
 
-    Supervisor supervisor() {
+    public Supervisor supervisor() {
         return supervisor;
     }
 

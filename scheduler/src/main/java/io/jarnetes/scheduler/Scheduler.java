@@ -125,7 +125,7 @@ public final class Scheduler implements AutoCloseable {
         return lost;
     }
 
-    Supervisor supervisor() {
+    public Supervisor supervisor() {
         return supervisor;
     }
 

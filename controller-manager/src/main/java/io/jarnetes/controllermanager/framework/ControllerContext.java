@@ -30,6 +30,7 @@ import java.util.function.Function;
 public final class ControllerContext implements AutoCloseable {
 
     private static final Duration FIRST_ROUND_LIMIT = Duration.ofSeconds(5);
+    private static final Duration FIRST_ROUND_POLL = Duration.ofMillis(5);
 
     private final Function<String, ApiClient> clients;
     private final ApiClient manager;
@@ -193,20 +194,23 @@ public final class ControllerContext implements AutoCloseable {
         shared.firstRound.start(() -> {
             try {
                 awaitFirstRound();
-            } catch (InterruptedException | StoppedException e) {
+            } catch (StoppedException e) {
                 return;
             }
             work.run();
         });
     }
 
-    private void awaitFirstRound() throws InterruptedException {
-        long end = System.nanoTime() + FIRST_ROUND_LIMIT.toNanos();
+    private void awaitFirstRound() {
+        long end = time.nanoTime() + FIRST_ROUND_LIMIT.toNanos();
         for (Informer informer : informers.all()) {
-            informer.awaitSynced(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+            informer.awaitSynced(end - time.nanoTime(), TimeUnit.NANOSECONDS);
         }
         for (ReconcileLoop<?> loop : shared.loops) {
-            loop.awaitIdle(Duration.ofNanos(end - System.nanoTime()));
+            // A queue may wait for a later attempt. So may this task, and then neither is busy.
+            while (!loop.idle() && end - time.nanoTime() > 0) {
+                shared.firstRound.backOff(FIRST_ROUND_POLL);
+            }
         }
     }
 

@@ -72,9 +72,9 @@ public final class ReconcileLoop<K> implements Activity, AutoCloseable {
         queue.addAfter(key, delay);
     }
 
-    /** See {@link WorkQueue#awaitIdle}. */
-    public boolean awaitIdle(Duration limit) throws InterruptedException {
-        return queue.awaitIdle(limit);
+    /** See {@link WorkQueue#idle}. */
+    public boolean idle() {
+        return queue.idle();
     }
 
     @Override

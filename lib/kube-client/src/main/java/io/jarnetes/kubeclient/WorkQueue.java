@@ -33,7 +33,6 @@ public final class WorkQueue<K> {
     private final LongSupplier nanoTime;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
-    private final Condition finished = lock.newCondition();
     private final Deque<K> queue = new ArrayDeque<>();
 
     /**
@@ -207,29 +206,19 @@ public final class WorkQueue<K> {
                 queue.addLast(item);
                 changed.signal();
             }
-            finished.signalAll();
         } finally {
             lock.unlock();
         }
     }
 
     /**
-     * Waits until no item is ready, being processed, or waiting for another try. Items that were
-     * put off by {@link #addAfter} don't count.
-     *
-     * @return false if the limit passed first
+     * Whether no item is ready, being processed, or waiting for another try. Items that were put
+     * off by {@link #addAfter} don't count.
      */
-    public boolean awaitIdle(Duration limit) throws InterruptedException {
-        lock.lockInterruptibly();
+    public boolean idle() {
+        lock.lock();
         try {
-            long left = limit.toNanos();
-            while (!dirty.isEmpty() || !processing.isEmpty() || !failures.isEmpty()) {
-                if (left <= 0) {
-                    return false;
-                }
-                left = finished.awaitNanos(left);
-            }
-            return true;
+            return closed || (dirty.isEmpty() && processing.isEmpty() && failures.isEmpty());
         } finally {
             lock.unlock();
         }

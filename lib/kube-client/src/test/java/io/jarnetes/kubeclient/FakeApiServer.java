@@ -2,6 +2,7 @@ package io.jarnetes.kubeclient;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
@@ -32,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
  * An apiserver for controllers under test: HTTP on a loopback port, with a {@link FakeStore} behind
  * it, lists, watches and discovery. A test can hold watches back, break them, and refuse requests.
  */
-public final class FakeApiServer implements AutoCloseable {
+public final class FakeApiServer implements Settler.Server, AutoCloseable {
 
     /**
      * One request.
@@ -138,18 +139,26 @@ public final class FakeApiServer implements AutoCloseable {
         return requests.get();
     }
 
+    @Override
+    public long progress() {
+        return store.revision() + requests();
+    }
+
+    @Override
+    public void check() {
+        store.check();
+    }
+
     /** Whether a request other than a watch is in progress. */
-    boolean answering() {
+    @Override
+    public boolean answering() {
         return answering.get() > 0;
     }
 
-    /**
-     * Whether a watch is open, and has no events to send after this revision.
-     *
-     * @param address a path and its query
-     */
-    boolean delivered(String address, long revision) {
-        URI uri = URI.create(address);
+    /** Whether the informer's watch is open, and has no events to send after this revision. */
+    @Override
+    public boolean delivered(Informer informer, long revision) {
+        URI uri = URI.create(informer.address());
         return watches.delivered(
                 scope(ask("GET", uri.getRawPath()), query(uri.getRawQuery())), revision);
     }

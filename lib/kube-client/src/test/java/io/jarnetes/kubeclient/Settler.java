@@ -12,13 +12,30 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Waits until programs and their {@link FakeApiServer} have nothing left to do.
+ * Waits until programs and their API server have nothing left to do.
  *
  * <p>Activities are read one after the other, so work could move from one that isn't read yet to
  * one that is. That would add a step. If two readings are equal and show nothing busy, there was a
  * moment between them in which everything was at rest, and then nothing is left to wake anything.
  */
-final class Settler {
+public final class Settler {
+    /** What must be known of the API server. */
+    public interface Server {
+        /** Grows with each write, and may grow with other requests. */
+        long progress();
+
+        /** Whether a request is in progress that no activity accounts for. */
+        default boolean answering() {
+            return false;
+        }
+
+        /** Whether the informer has no events to come after this revision. */
+        boolean delivered(Informer informer, long revision);
+
+        /** Throws the first failure that was seen, which ends the wait. */
+        void check();
+    }
+
     /** Work that fails this often in a row, with all else at rest, stays in its backoff. */
     private static final int RETRY_ROUNDS = 20;
 
@@ -31,17 +48,21 @@ final class Settler {
     private static final long POLL_NANOS = 500_000;
 
     private record Reading(
-            long revision, int requests, Map<Activity, Activity.State> states, List<String> busy) {}
+            long progress, Map<Activity, Activity.State> states, List<String> busy) {}
 
-    private final FakeApiServer server;
+    private final Server server;
     private final List<Supervisor> programs = new CopyOnWriteArrayList<>();
 
-    Settler(FakeApiServer server) {
+    public Settler(Server server) {
         this.server = server;
     }
 
-    void follow(Supervisor program) {
+    public void follow(Supervisor program) {
         programs.add(program);
+    }
+
+    public void forget(Supervisor program) {
+        programs.remove(program);
     }
 
     /** See {@link FakeCluster#settle}. */
@@ -56,12 +77,21 @@ final class Settler {
         }
     }
 
+    /**
+     * Waits for rest, and leaves failed work in its backoff.
+     *
+     * @return the state of all activities then
+     */
+    public Map<Activity, Activity.State> rest() {
+        return awaitRest().states();
+    }
+
     private Reading awaitRest() {
         long deadline = System.nanoTime() + BOUND.toNanos();
         Map<Activity, Long> firstSteps = new HashMap<>();
         while (true) {
             Reading now = read();
-            server.store().check();
+            server.check();
             if (now.busy().isEmpty() && now.equals(read())) {
                 return now;
             }
@@ -102,8 +132,7 @@ final class Settler {
     }
 
     private Reading read() {
-        long revision = server.store().revision();
-        int requests = server.requests();
+        long progress = server.progress();
         Map<Activity, Activity.State> states = new HashMap<>();
         List<String> busy = new ArrayList<>();
         for (Supervisor program : programs) {
@@ -112,7 +141,7 @@ final class Settler {
                 states.put(activity, state);
                 if (state.busy()
                         || (activity instanceof Informer informer
-                                && !server.delivered(informer.address(), state.steps()))) {
+                                && !server.delivered(informer, state.steps()))) {
                     busy.add(state.name());
                 }
             }
@@ -120,6 +149,6 @@ final class Settler {
         if (server.answering()) {
             busy.add("the API server");
         }
-        return new Reading(revision, requests, states, busy);
+        return new Reading(progress, states, busy);
     }
 }

@@ -38,21 +38,19 @@ class WorkQueueTest {
     @Test
     void theQueueIsIdleOnlyAfterTheLastTry() throws InterruptedException {
         queue.addAfter("periodic", Duration.ofMinutes(1));
-        assertThat(queue.awaitIdle(Duration.ZERO)).isTrue();
+        assertThat(queue.idle()).isTrue();
         queue.add("a");
-        assertThat(queue.awaitIdle(Duration.ZERO)).isFalse();
+        assertThat(queue.idle()).isFalse();
         assertThat(queue.take()).isEqualTo("a");
-        assertThat(queue.awaitIdle(Duration.ZERO)).isFalse();
+        assertThat(queue.idle()).isFalse();
         queue.addRateLimited("a");
         queue.done("a");
-        assertThat(queue.awaitIdle(Duration.ZERO)).isFalse();
+        assertThat(queue.idle()).isFalse();
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
         assertThat(queue.take()).isEqualTo("a");
-        Thread.startVirtualThread(() -> {
-            queue.forget("a");
-            queue.done("a");
-        });
-        assertThat(queue.awaitIdle(Duration.ofMinutes(1))).isTrue();
+        queue.forget("a");
+        queue.done("a");
+        assertThat(queue.idle()).isTrue();
     }
 
     @Test

@@ -57,13 +57,18 @@ public final class ServedApi implements AutoCloseable {
 
     /** Starts on an etcd that already has data. */
     ServedApi(Path dir, FakeEtcdKv etcd, String... more) throws IOException, FlagException {
+        this(dir, etcd, new ServerTime(), more);
+    }
+
+    public ServedApi(Path dir, FakeEtcdKv etcd, ServerTime time, String... more)
+            throws IOException, FlagException {
         this.etcd = etcd;
         server =
                 ApiServer.start(
                         config(dir, more),
                         (config, loops) ->
                                 EtcdConnection.to(config.endpoints().equals(OTHER) ? other : etcd),
-                        new ServerTime(),
+                        time,
                         Log.none(),
                         new CompletableFuture<>());
     }
@@ -113,7 +118,7 @@ public final class ServedApi implements AutoCloseable {
         return Files.writeString(file, Pem.text(label, der));
     }
 
-    URI url() {
+    public URI url() {
         return URI.create("https://127.0.0.1:" + server.address().getPort());
     }
 
