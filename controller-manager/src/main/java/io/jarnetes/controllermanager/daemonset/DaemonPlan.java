@@ -1,5 +1,6 @@
 package io.jarnetes.controllermanager.daemonset;
 
+import io.jarnetes.controllermanager.framework.Pods;
 import io.jarnetes.kubemodel.NodeSelector;
 import io.jarnetes.kubemodel.RequiredNodeAffinity;
 import io.jarnetes.kubemodel.Requirement;
@@ -111,7 +112,16 @@ final class DaemonPlan {
             create.addAll(rollout.create());
             delete.addAll(rollout.delete());
         }
+        // Not only the pods that the status counts: a surge waits for a node's second pod.
+        byNode.values()
+                .forEach(here ->
+                        Pods.nextAvailable(here, pods.set().minReadySeconds(), now)
+                                .ifPresent(this::againAfter));
         return new Decision(create, delete, failed, events, again, status(fit));
+    }
+
+    private void againAfter(Duration wait) {
+        again = again == null || wait.compareTo(again) < 0 ? wait : again;
     }
 
     private void placed(String node, @Nullable List<Pod> here, NodeFit.Verdict verdict) {
@@ -150,7 +160,7 @@ final class DaemonPlan {
             if (wait.isPositive()) {
                 // Without the delay, a kubelet that refuses the pod would be sent a new one at
                 // once, again and again.
-                again = again == null || wait.compareTo(again) < 0 ? wait : again;
+                againAfter(wait);
                 continue;
             }
             String found = "Found %s daemon pod %s on node %s, will try to %s it";
@@ -239,10 +249,6 @@ final class DaemonPlan {
         Trees.putCount(status, "updatedNumberScheduled", updated);
         Trees.putCount(status, "numberAvailable", available);
         Trees.putCount(status, "numberUnavailable", desired - available);
-        if (ready != available) {
-            Duration wait = Duration.ofSeconds(set.minReadySeconds());
-            again = again == null || wait.compareTo(again) < 0 ? wait : again;
-        }
         return status;
     }
 }

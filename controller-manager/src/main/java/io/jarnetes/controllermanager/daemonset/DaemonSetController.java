@@ -1,5 +1,6 @@
 package io.jarnetes.controllermanager.daemonset;
 
+import io.jarnetes.controllermanager.framework.Attempts;
 import io.jarnetes.controllermanager.framework.Claims;
 import io.jarnetes.controllermanager.framework.Controller;
 import io.jarnetes.controllermanager.framework.ControllerContext;
@@ -44,7 +45,7 @@ public final class DaemonSetController {
     private final Informer sets;
     private final Informer pods;
     private final Informer nodes;
-    private final Informer revisionInformer;
+
     private final OwnedPods owned;
     private final OwnWrites writes;
     private final EventRecorder events;
@@ -60,16 +61,17 @@ public final class DaemonSetController {
         this.sets = context.informer(Resource.DAEMON_SETS);
         this.pods = context.informer(Resource.PODS);
         this.nodes = context.informer(Resource.NODES);
-        this.revisionInformer = context.informer(Resource.CONTROLLER_REVISIONS);
         this.writes = new OwnWrites(pods, context.monotonic());
         this.events = context.events(COMPONENT, ACCOUNT);
         this.backoffs = new FailedBackoff(context.monotonic());
         this.control = new PodControl(client, events, writes);
         this.claims = new Claims(client, Resource.DAEMON_SETS, Resource.PODS);
-        this.revisions = new Revisions(client, revisionInformer, Resource.DAEMON_SETS);
         this.keyed =
                 new Keyed(context, "daemonsets", Tunable.DAEMON_SET_SYNCS, this::reconcile)
                         .watch(sets);
+        this.revisions =
+                new Revisions(
+                        client, context.informer(Resource.CONTROLLER_REVISIONS), sets, keyed::add);
         this.owned = OwnedPods.follow(sets, pods, keyed::addPaced);
         nodes.handle(new NodeHandler());
     }
@@ -87,50 +89,45 @@ public final class DaemonSetController {
             keyed.read(key, 0);
             return;
         }
-        List<Pod> mine =
-                claims.claim(set, set.selector(), Pod.all(owned.candidates(set)), Pod::active);
-        if (set.deleting()) {
+        if (set.deleting() || !settled) {
             return;
         }
+        List<Pod> mine = claims.claim(set, set.selector(), Pod.all(owned.candidates(set)));
         List<ControllerRevision> history = revisions.of(set);
         Revisions.Current found = revisions.current(set, history);
         String hash = revisions.label(found.revision());
         List<Node> all = Node.all(nodes.list());
         keyed.read(key, all.size());
         DaemonPlan.Decision decision =
-                new DaemonPlan(
-                                set,
-                                mine,
-                                hash,
-                                clock.instant(),
-                                node -> backoffs.left(set.uid(), node))
+                new DaemonPlan(set, mine, hash, clock.instant(), node -> backoffs.left(set, node))
                         .decide(all);
-        if (settled) {
-            for (DaemonPlan.Event event : decision.events()) {
-                if (event.warning()) {
-                    events.warning(set, event.reason(), event.message());
-                } else {
-                    events.normal(set, event.reason(), event.message());
-                }
-            }
-            decision.failed().forEach(node -> backoffs.failed(set.uid(), node));
-            perform(set, decision, hash);
+        Duration again = decision.again();
+        if (again != null) {
+            keyed.addAfter(key, again);
         }
         ObjectNode status = decision.status();
         if (found.collisions() > 0) {
             status.put("collisionCount", found.collisions());
         }
-        client.updateStatus(Resource.DAEMON_SETS, set, status);
         Set<String> live = new HashSet<>(Set.of(hash));
         mine.forEach(pod -> live.add(pod.label(Revisions.HASH_LABEL)));
-        revisions.truncate(set, history, live);
-        Duration again = decision.again();
-        if (again != null) {
-            keyed.addAfter(key, again.plusMillis(1));
-        }
+        Attempts attempts = new Attempts();
+        attempts.run(() -> create(set, decision.create(), hash));
+        attempts.run(() -> delete(set, decision));
+        attempts.run(() -> client.updateStatus(Resource.DAEMON_SETS, set, status));
+        attempts.run(() -> revisions.truncate(set, history, live));
+        attempts.finish();
     }
 
-    private void perform(DaemonSet set, DaemonPlan.Decision decision, String hash) {
+    private void delete(DaemonSet set, DaemonPlan.Decision decision) {
+        for (DaemonPlan.Event event : decision.events()) {
+            if (event.warning()) {
+                events.warning(set, event.reason(), event.message());
+            } else {
+                events.normal(set, event.reason(), event.message());
+            }
+        }
+        decision.failed().forEach(node -> backoffs.failed(set, node));
         List<Runnable> deletions = new ArrayList<>();
         decision.delete().stream()
                 .limit(BURST_REPLICAS)
@@ -139,7 +136,10 @@ public final class DaemonSetController {
         if (!failures.isEmpty()) {
             throw failures.getFirst();
         }
-        Deque<String> left = new ArrayDeque<>(decision.create());
+    }
+
+    private void create(DaemonSet set, List<String> onNodes, String hash) {
+        Deque<String> left = new ArrayDeque<>(onNodes);
         SlowStart.run(
                 Math.min(left.size(), BURST_REPLICAS),
                 () -> {

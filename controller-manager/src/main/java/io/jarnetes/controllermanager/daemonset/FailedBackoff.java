@@ -1,5 +1,6 @@
 package io.jarnetes.controllermanager.daemonset;
 
+import io.jarnetes.kubemodel.objects.workloads.DaemonSet;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * How long a failed pod stays on a node before it is deleted and replaced: 1 s after the last
  * deletion, doubled each time up to 15 minutes; after half an hour without a failure, the delay
- * starts again at 1 s.
+ * starts again at 1 s. So does it after a change of the set, which may have cured the failure.
  */
 final class FailedBackoff {
 
@@ -26,8 +27,8 @@ final class FailedBackoff {
     }
 
     /** The remaining delay; zero when it is over. */
-    Duration left(String set, String node) {
-        Entry entry = entries.get(set + "/" + node);
+    Duration left(DaemonSet set, String node) {
+        Entry entry = entries.get(key(set, node));
         if (entry == null) {
             return Duration.ZERO;
         }
@@ -36,12 +37,12 @@ final class FailedBackoff {
     }
 
     /** Records that a failed pod is being deleted now. */
-    void failed(String set, String node) {
+    void failed(DaemonSet set, String node) {
         Instant now = clock.instant();
         entries.values().removeIf(entry -> old(entry, now));
         entries.compute(
-                set + "/" + node,
-                (key, entry) -> {
+                key(set, node),
+                (_, entry) -> {
                     if (entry == null) {
                         return new Entry(FIRST, now);
                     }
@@ -52,5 +53,9 @@ final class FailedBackoff {
 
     private static boolean old(Entry entry, Instant now) {
         return entry.at().plus(LAST.multipliedBy(2)).isBefore(now);
+    }
+
+    private static String key(DaemonSet set, String node) {
+        return set.uid() + "/" + set.generation() + "/" + node;
     }
 }

@@ -9,7 +9,6 @@ import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.objects.workloads.DaemonSet;
 import java.util.List;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -65,14 +64,24 @@ final class NodeFit {
         return all;
     }
 
+    /** Replaces tolerations that differ only in a time limit, because the first match decides. */
     private static void add(ArrayNode tolerations, String key, String effect) {
         ObjectNode toleration = Json.of("key", key, "operator", "Exists", "effect", effect);
-        for (JsonNode there : tolerations) {
-            if (Trees.same(there, toleration)) {
-                return;
+        List<Toleration> before = Toleration.allOf(tolerations);
+        if (before.contains(Toleration.of(toleration))) {
+            return;
+        }
+        boolean replaced = false;
+        for (int i = 0; i < before.size(); i++) {
+            Toleration there = before.get(i);
+            if (there.equals(new Toleration(key, "Exists", "", effect, there.seconds()))) {
+                tolerations.set(i, toleration);
+                replaced = true;
             }
         }
-        tolerations.add(toleration);
+        if (!replaced) {
+            tolerations.add(toleration);
+        }
     }
 
     /** Replaces the required node affinity by a term that names only this node. */

@@ -19,6 +19,7 @@ import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.objects.workloads.Deployment;
 import io.jarnetes.kubemodel.objects.workloads.ReplicaSet;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,14 +83,31 @@ public final class DeploymentController {
         }
         List<ReplicaSet> owned =
                 claims.claim(
-                        deployment,
-                        selector,
-                        ReplicaSet.all(ownedSets.candidates(deployment)),
-                        set -> true);
+                        deployment, selector, ReplicaSet.all(ownedSets.candidates(deployment)));
+        if (Rollback.requested(deployment)) {
+            rollBack(deployment, owned);
+            return;
+        }
         boolean oldPods = !deployment.rolling() && oldPodsRunning(deployment, owned);
-        perform(deployment, Rollout.step(deployment, owned, oldPods, clock.instant()));
-        DeploymentStatus.nextCheck(deployment, clock.instant())
-                .ifPresent(delay -> keyed.addAfter(key, delay));
+        Instant now = clock.instant();
+        perform(deployment, Rollout.step(deployment, owned, oldPods, now));
+        DeploymentStatus.nextCheck(deployment, now).ifPresent(delay -> keyed.addAfter(key, delay));
+    }
+
+    private void rollBack(Deployment deployment, List<ReplicaSet> owned) {
+        // The present template gets its revision first, so that there is a way back to it.
+        List<Action> first = Rollout.recordRevision(deployment, owned, clock.instant());
+        if (!first.isEmpty()) {
+            perform(deployment, first);
+            return;
+        }
+        Rollback rollback = Rollback.of(deployment, owned);
+        client.update(Resource.DEPLOYMENTS, rollback.tree());
+        if (rollback.done()) {
+            events.normal(deployment, rollback.reason(), rollback.message());
+        } else {
+            events.warning(deployment, rollback.reason(), rollback.message());
+        }
     }
 
     private boolean oldPodsRunning(Deployment deployment, List<ReplicaSet> owned) {

@@ -113,7 +113,8 @@ final class DeploymentStatus {
         Trees.putCount(status, "availableReplicas", available);
         Trees.putCount(
                 status, "unavailableReplicas", Math.max(0, ReplicaSets.sizes(sets) - available));
-        if (sets.stream().allMatch(ReplicaSet::countsTerminating)) {
+        if (sets.stream()
+                .allMatch(set -> set.countsTerminating() || set.observedGeneration() == 0)) {
             status.put(
                     "terminatingReplicas", ReplicaSets.sum(sets, ReplicaSet::terminatingReplicas));
         } else {
@@ -151,7 +152,8 @@ final class DeploymentStatus {
                                         REPLICA_FAILURE,
                                         failure.status(),
                                         failure.reason(),
-                                        failure.message()),
+                                        failure.message(),
+                                        KubeObject.time(failure.lastTransitionTime()).orElse(now)),
                         () -> Conditions.remove(status, REPLICA_FAILURE));
     }
 
@@ -216,17 +218,24 @@ final class DeploymentStatus {
                 .map(updated -> updated.plusSeconds(seconds));
     }
 
-    /** When to check a rollout in progress again; empty if that isn't needed. */
+    /**
+     * When to check a rollout in progress again; empty if that isn't needed.
+     *
+     * @param now the time of the last step, which has dealt with a deadline that lay before it
+     */
     static Optional<Duration> nextCheck(Deployment deployment, Instant now) {
         Condition condition = deployment.condition(PROGRESSING);
         String reason = condition.reason();
         if (!deployment.hasDeadline()
+                || deployment.paused()
+                || deployment.deleting()
                 || !condition.exists()
                 || reason.equals(NEW_AVAILABLE)
                 || reason.equals(TIMED_OUT)) {
             return Optional.empty();
         }
         return deadline(deployment, condition)
+                .filter(deadline -> !now.isAfter(deadline))
                 .map(deadline -> Duration.between(now, deadline).plusSeconds(1));
     }
 
@@ -234,19 +243,23 @@ final class DeploymentStatus {
      * Keeps a condition with the same status and reason as it is; moves a changed one to the end.
      */
     private void set(String type, String value, String reason, String message) {
+        set(type, value, reason, message, now);
+    }
+
+    private void set(String type, String value, String reason, String message, Instant at) {
         Condition before = edited.condition(type);
         if (before.status().equals(value) && before.reason().equals(reason)) {
             return;
         }
         String transition =
-                before.status().equals(value) ? before.lastTransitionTime() : KubeObject.time(now);
+                before.status().equals(value) ? before.lastTransitionTime() : KubeObject.time(at);
         Conditions.remove(status, type);
         ArrayNode conditions = status.withArrayProperty("conditions");
         conditions.add(
                 Json.of(
                         "type", type,
                         "status", value,
-                        "lastUpdateTime", KubeObject.time(now),
+                        "lastUpdateTime", KubeObject.time(at),
                         "lastTransitionTime", transition,
                         "reason", reason,
                         "message", message));

@@ -1,5 +1,7 @@
 package io.jarnetes.controllermanager.deployment;
 
+import io.jarnetes.kubemodel.Json;
+import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.workloads.Deployment;
 import io.jarnetes.kubemodel.objects.workloads.ReplicaSet;
@@ -24,14 +26,15 @@ final class ReplicaSets {
     /** Keeps the history annotation small. */
     private static final int HISTORY_CHARS = 2000;
 
-    private static final Set<String> NOT_COPIED =
+    /** Annotations that don't pass between a Deployment and its sets. */
+    static final Set<String> NOT_COPIED =
             Set.of(
                     "kubectl.kubernetes.io/last-applied-configuration",
                     REVISION,
                     HISTORY,
                     DESIRED,
                     MAXIMUM,
-                    "deprecated.deployment.rollback.to");
+                    Rollback.ANNOTATION);
 
     static final Comparator<ReplicaSet> BY_AGE =
             Comparator.comparing(ReplicaSet::creationTimestamp).thenComparing(ReplicaSet::name);
@@ -53,20 +56,38 @@ final class ReplicaSets {
 
     /** The oldest set with the Deployment's template; the hash label does not count. */
     static @Nullable ReplicaSet current(Deployment deployment, List<ReplicaSet> sets) {
-        JsonNode wanted = withoutHash(deployment.template());
+        JsonNode wanted = comparable(deployment.template());
         return sets.stream()
                 .sorted(BY_AGE)
-                .filter(set -> Trees.same(wanted, withoutHash(set.template())))
+                .filter(set -> Trees.same(wanted, comparable(set.template())))
                 .findFirst()
                 .orElse(null);
     }
 
     static boolean sameTemplate(Deployment deployment, ReplicaSet set) {
-        return Trees.same(withoutHash(deployment.template()), withoutHash(set.template()));
+        return Trees.same(comparable(deployment.template()), comparable(set.template()));
+    }
+
+    /** Resources count by their value: changing 1Gi to 1073741824 starts no rollout. */
+    private static JsonNode comparable(JsonNode template) {
+        JsonNode copy = withoutHash(template);
+        for (JsonNode resources : copy.findValues("resources")) {
+            for (JsonNode amounts : resources) {
+                if (amounts instanceof ObjectNode byName) {
+                    byName.properties()
+                            .forEach(entry -> entry.setValue(Json.tree(value(entry.getValue()))));
+                }
+            }
+        }
+        return copy;
+    }
+
+    private static String value(JsonNode quantity) {
+        return Quantity.parse(quantity.asString("0")).value().stripTrailingZeros().toString();
     }
 
     /** creationTimestamp: null and empty maps are the same as missing fields. */
-    private static JsonNode withoutHash(JsonNode template) {
+    static JsonNode withoutHash(JsonNode template) {
         JsonNode copy = template.deepCopy();
         if (copy.path("metadata") instanceof ObjectNode metadata) {
             metadata.remove("creationTimestamp");
@@ -106,7 +127,8 @@ final class ReplicaSets {
         boolean changed = false;
         for (Map.Entry<String, String> entry : deployment.annotations().entrySet()) {
             if (!NOT_COPIED.contains(entry.getKey())
-                    && !Trees.text(annotations, entry.getKey()).equals(entry.getValue())) {
+                    && !(annotations.has(entry.getKey())
+                            && Trees.text(annotations, entry.getKey()).equals(entry.getValue()))) {
                 annotations.put(entry.getKey(), entry.getValue());
                 changed = true;
             }

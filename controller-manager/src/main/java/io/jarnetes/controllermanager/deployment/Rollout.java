@@ -47,8 +47,16 @@ final class Rollout {
         return rollout.actions;
     }
 
+    /** Only the writes that give the present template its ReplicaSet and the newest revision. */
+    static List<Action> recordRevision(Deployment deployment, List<ReplicaSet> sets, Instant now) {
+        Rollout rollout = new Rollout(deployment, sets, now);
+        ReplicaSet unused = rollout.currentOrNew();
+        return rollout.actions;
+    }
+
     private void decide(boolean oldPodsRunning) {
         if (deployment.deleting()) {
+            annotateCurrent();
             status.counted(all(), current);
             finish();
             return;
@@ -93,7 +101,7 @@ final class Rollout {
     private boolean resized() {
         for (ReplicaSet set : ReplicaSets.active(all())) {
             String desired = set.annotation(ReplicaSets.DESIRED);
-            if (!desired.isEmpty() && !desired.equals(Integer.toString(bounds.replicas()))) {
+            if (desired.matches("\\d{1,10}") && Long.parseLong(desired) != bounds.replicas()) {
                 return true;
             }
         }
@@ -241,7 +249,7 @@ final class Rollout {
             if (only != null) {
                 // Forced, so that an outdated annotation is corrected too: otherwise the set would
                 // be resized for ever.
-                boolean unused = scale(only, bounds.replicas(), true);
+                boolean unused = scale(only, bounds.replicas(), resized());
             }
             return;
         }

@@ -77,6 +77,7 @@ final class BudgetStatus {
             allowed = 0;
         }
         ObjectNode status = base(budget);
+        status.put("observedGeneration", budget.generation());
         status.put("currentHealthy", counts.healthy());
         status.put("desiredHealthy", counts.desired());
         status.put("expectedPods", counts.expected());
@@ -87,12 +88,7 @@ final class BudgetStatus {
             status.set("disruptedPods", counts.disrupted());
         }
         condition(
-                status,
-                budget,
-                allowed > 0,
-                allowed > 0 ? "SufficientPods" : "InsufficientPods",
-                "",
-                now);
+                status, allowed > 0, allowed > 0 ? "SufficientPods" : "InsufficientPods", "", now);
         return status;
     }
 
@@ -100,13 +96,12 @@ final class BudgetStatus {
     static ObjectNode failed(PodDisruptionBudget budget, String message, Instant now) {
         ObjectNode status = base(budget);
         status.put("disruptionsAllowed", 0);
-        condition(status, budget, false, "SyncFailed", message, now);
+        condition(status, false, "SyncFailed", message, now);
         return status;
     }
 
     private static ObjectNode base(PodDisruptionBudget budget) {
         ObjectNode status = budget.copyOfStatus();
-        status.put("observedGeneration", budget.generation());
         for (String field :
                 List.of("currentHealthy", "desiredHealthy", "expectedPods", "disruptionsAllowed")) {
             status.putIfAbsent(field, Json.tree(0));
@@ -114,17 +109,14 @@ final class BudgetStatus {
         return status;
     }
 
-    /** Sets a metav1.Condition, which always has a message and an observedGeneration. */
+    /** Sets a metav1.Condition, which always has a message, for the generation of the status. */
     private static void condition(
-            ObjectNode status,
-            PodDisruptionBudget budget,
-            boolean value,
-            String reason,
-            String message,
-            Instant now) {
+            ObjectNode status, boolean value, String reason, String message, Instant now) {
         Conditions.set(status, ALLOWED, value ? "True" : "False", reason, message, now);
         ObjectNode condition = (ObjectNode) Condition.of(status, ALLOWED).tree();
         condition.put("message", message);
-        condition.put("observedGeneration", budget.generation());
+        if (status.has("observedGeneration")) {
+            condition.set("observedGeneration", status.path("observedGeneration"));
+        }
     }
 }

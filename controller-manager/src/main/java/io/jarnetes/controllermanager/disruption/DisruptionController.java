@@ -10,34 +10,40 @@ import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.LabelSelector;
-import io.jarnetes.kubemodel.OwnerReference;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.objects.workloads.PodDisruptionBudget;
-import io.jarnetes.kubemodel.objects.workloads.Scale;
 import io.jarnetes.kubemodel.objects.workloads.Workload;
+import io.jarnetes.text.GoQuote;
 import java.time.Clock;
-import java.util.HashSet;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Counts the pods of a budget and finds out from their controllers how many there should be. For a
- * controller of an unknown kind, it reads the scale subresource.
- */
+/** Counts the pods of each budget, and writes how many of them may be evicted. */
 public final class DisruptionController {
-
     private static final String ACCOUNT = "disruption-controller";
+    private static final List<Resource> OWNERS =
+            List.of(
+                    Resource.REPLICA_SETS,
+                    Resource.DEPLOYMENTS,
+                    Resource.STATEFUL_SETS,
+                    Resource.REPLICATION_CONTROLLERS);
+    private static final String UNMANAGED =
+            "Pods selected by this PodDisruptionBudget (selector: %s) were found to be unmanaged."
+                    + " As a result, the status of the PDB cannot be calculated correctly, which"
+                    + " may result in undefined behavior. To account for these pods please set"
+                    + " \".spec.minAvailable\" field of the PDB to an integer value.";
 
     private final Clock clock;
     private final ApiClient client;
     private final EventRecorder events;
     private final Informer budgets;
     private final Informer pods;
-    private final Map<String, Informer> owners;
+    private final ExpectedPods expectedPods;
     private final Keyed keyed;
 
     private DisruptionController(ControllerContext context) {
@@ -46,35 +52,22 @@ public final class DisruptionController {
         this.events = context.events("controllermanager", ACCOUNT);
         this.budgets = context.informer(Resource.POD_DISRUPTION_BUDGETS);
         this.pods = context.informer(Resource.PODS);
-        this.owners =
-                Map.of(
-                        "ReplicaSet", context.informer(Resource.REPLICA_SETS),
-                        "Deployment", context.informer(Resource.DEPLOYMENTS),
-                        "StatefulSet", context.informer(Resource.STATEFUL_SETS),
-                        "ReplicationController",
-                                context.informer(Resource.REPLICATION_CONTROLLERS));
-        this.keyed =
-                new Keyed(context, "disruption", 1, this::reconcile)
-                        .watch(budgets)
-                        .watch(pods, this::budgetsOf);
+        Map<String, Informer> owners = new HashMap<>();
+        OWNERS.forEach(resource -> owners.put(resource.kind(), context.informer(resource)));
+        this.expectedPods = new ExpectedPods(client, owners);
+        this.keyed = new Keyed(context, "disruption", 1, this::reconcile).watch(budgets);
+        pods.handle(new PodHandler());
+        owners.values().forEach(informer -> informer.handle(new OwnerHandler()));
     }
-
-    private static final String UNMANAGED =
-            "Pods selected by this PodDisruptionBudget (selector: %s) were found to be unmanaged."
-                    + " As a result, the status of the PDB cannot be calculated correctly, which"
-                    + " may result in undefined behavior. To account for these pods please set"
-                    + " \".spec.minAvailable\" field of the PDB to an integer value.";
 
     public static Controller start(ControllerContext context) {
-        return new DisruptionController(context).keyed.start();
-    }
-
-    private List<String> budgetsOf(KubeObject pod) {
-        return budgets.list(pod.namespace()).stream()
-                .map(PodDisruptionBudget::new)
-                .filter(budget -> budget.selector().matches(pod))
-                .map(PodDisruptionBudget::key)
-                .toList();
+        DisruptionController controller = new DisruptionController(context);
+        Controller budgets = controller.keyed.start();
+        Controller stale = StaleDisruptions.start(context, controller.client);
+        return () -> {
+            budgets.close();
+            stale.close();
+        };
     }
 
     private void reconcile(String key) {
@@ -83,102 +76,64 @@ public final class DisruptionController {
             keyed.read(key, 0);
             return;
         }
-        LabelSelector selector = budget.selector();
         List<Pod> all = Pod.all(pods.list(budget.namespace()));
         keyed.read(key, all.size());
-        List<Pod> matched =
-                all.stream().filter(selector::matches).filter(pod -> !pod.finished()).toList();
+        List<Pod> matched = all.stream().filter(budget.selector()::matches).toList();
         if (matched.isEmpty()) {
             events.normal(budget, "NoPods", "No matching pods found");
         }
+        Instant now = clock.instant();
         BudgetStatus.Counts counts;
         try {
-            counts =
-                    BudgetStatus.count(budget, matched, expected(budget, matched), clock.instant());
-        } catch (NoScale e) {
-            events.warning(budget, "CalculateExpectedPodCountFailed", e.getMessage());
-            write(budget, BudgetStatus.failed(budget, e.getMessage(), clock.instant()));
+            counts = BudgetStatus.count(budget, matched, expected(budget, matched), now);
+        } catch (ApiException e) {
+            failSafe(budget, e, now);
             return;
         }
-        write(budget, BudgetStatus.of(budget, counts, clock.instant()));
+        write(budget, BudgetStatus.of(budget, counts, now));
         counts.recheck().ifPresent(after -> keyed.addAfter(key, after));
+        for (Pod pod : matched) {
+            if (!pod.deleting()
+                    && budget.evictedAt(pod.name()).isPresent()
+                    && !counts.disrupted().has(pod.name())) {
+                // Upstream's message has the namespace in place of the name too.
+                events.warning(
+                        pod,
+                        "NotDeleted",
+                        "Pod was expected by PDB %1$s/%1$s to be deleted but it wasn't"
+                                .formatted(budget.namespace()));
+            }
+        }
     }
 
     /** How many pods there should be; null where the budget doesn't depend on that. */
-    private @Nullable Integer expected(PodDisruptionBudget budget, List<Pod> matched)
-            throws NoScale {
-        boolean byNumber = budget.minAvailable().isNumber();
-        if (byNumber) {
+    private @Nullable Integer expected(PodDisruptionBudget budget, List<Pod> matched) {
+        if (budget.minAvailable().isNumber()) {
             return null;
         }
-        Set<String> seen = new HashSet<>();
-        boolean unmanaged = false;
-        int sum = 0;
-        for (Pod pod : matched) {
-            OwnerReference controller = pod.controller();
-            if (controller == null) {
-                unmanaged = true;
-                continue;
-            }
-            Owner owner = scale(pod.namespace(), controller, pod);
-            if (seen.add(owner.uid())) {
-                sum += owner.replicas();
-            }
+        if (!Trees.present(budget.minAvailable()) && !Trees.present(budget.maxUnavailable())) {
+            return 0;
         }
-        if (unmanaged) {
+        int expected = expectedPods.of(matched);
+        if (matched.stream().anyMatch(pod -> pod.controller() == null)) {
             events.warning(
                     budget,
                     "UnmanagedPods",
                     UNMANAGED.formatted(LabelSelector.goText(budget.selectorTree())));
         }
-        return sum;
+        return expected;
     }
 
-    private record Owner(String uid, int replicas) {}
-
-    private Owner scale(String namespace, OwnerReference controller, Pod pod) throws NoScale {
-        KubeObject owner = known(namespace, controller).orElse(null);
-        if (owner == null) {
-            return custom(namespace, controller, pod);
-        }
-        OwnerReference above = owner.controller();
-        KubeObject deployment =
-                owner.kind().equals("ReplicaSet") && above != null
-                        ? known(namespace, above).orElse(null)
-                        : null;
-        KubeObject top = deployment == null ? owner : deployment;
-        return new Owner(top.uid(), Workload.replicasOf(top));
-    }
-
-    private Optional<KubeObject> known(String namespace, OwnerReference reference) {
-        Informer informer = owners.get(reference.kind());
-        return informer == null
-                ? Optional.empty()
-                : informer.get(namespace, reference.name())
-                        .filter(owner -> owner.uid().equals(reference.uid()));
-    }
-
-    private Owner custom(String namespace, OwnerReference controller, Pod pod) throws NoScale {
-        String group = controller.group();
-        String plural = controller.kind().toLowerCase(java.util.Locale.ROOT) + "s";
-        String version =
-                controller.apiVersion().substring(controller.apiVersion().indexOf('/') + 1);
-        Resource resource = new Resource(group, version, plural, controller.kind(), true);
-        try {
-            Scale scale =
-                    new Scale(
-                            KubeObject.of(
-                                    client.get(
-                                            resource.path(namespace, controller.name(), "scale"))));
-            return new Owner(controller.uid(), scale.replicas());
-        } catch (ApiException e) {
-            if (e.code() == 0) {
-                throw e;
-            }
-            throw new NoScale(
-                    plural
-                            + (group.isEmpty() ? "" : "." + group)
-                            + " does not implement the scale subresource");
+    private void failSafe(PodDisruptionBudget budget, ApiException failure, Instant now) {
+        String message = String.valueOf(failure.getMessage());
+        events.warning(
+                budget,
+                "CalculateExpectedPodCountFailed",
+                "Failed to calculate the number of expected pods: " + message);
+        write(budget, BudgetStatus.failed(budget, message, now));
+        // No watch tells us when a server is back.
+        if (failure.code() == 0 || failure.code() >= 500 || failure.tooManyRequests()) {
+            throw failure;
         }
     }
 
@@ -186,17 +141,69 @@ public final class DisruptionController {
         client.updateStatus(Resource.POD_DISRUPTION_BUDGETS, budget, status);
     }
 
-    /** The expected number of pods can't be determined. */
-    private static final class NoScale extends Exception {
-        private static final long serialVersionUID = 1;
-
-        NoScale(String message) {
-            super(message);
+    /** Wakes the budgets that select a pod, or did so before its labels changed. */
+    private final class PodHandler implements Informer.Handler {
+        private List<KubeObject> wake(KubeObject pod) {
+            List<KubeObject> selecting =
+                    budgets.list(pod.namespace()).stream()
+                            .filter(budget ->
+                                    new PodDisruptionBudget(budget).selector().matches(pod))
+                            .toList();
+            selecting.forEach(budget -> keyed.addPaced(budget.key()));
+            return selecting;
         }
 
         @Override
-        public String getMessage() {
-            return String.valueOf(super.getMessage());
+        public void added(KubeObject pod) {
+            List<KubeObject> selecting = wake(pod);
+            if (selecting.size() > 1) {
+                events.warning(
+                        pod,
+                        "MultiplePodDisruptionBudgets",
+                        "Pod %s/%s matches multiple PodDisruptionBudgets.  Chose %s arbitrarily."
+                                .formatted(
+                                        GoQuote.of(pod.namespace()),
+                                        GoQuote.of(pod.name()),
+                                        GoQuote.of(selecting.getFirst().name())));
+            }
+        }
+
+        @Override
+        public void updated(KubeObject before, KubeObject after) {
+            if (!before.at("metadata", "labels").equals(after.at("metadata", "labels"))) {
+                deleted(before);
+            }
+            added(after);
+        }
+
+        @Override
+        public void deleted(KubeObject pod) {
+            wake(pod);
+        }
+    }
+
+    /** A controller's size can change while its pods don't, for example because of a quota. */
+    private final class OwnerHandler implements Informer.Handler {
+        @Override
+        public void added(KubeObject owner) {
+            for (KubeObject budget : budgets.list(owner.namespace())) {
+                if (!new PodDisruptionBudget(budget).minAvailable().isNumber()) {
+                    keyed.addPaced(budget.key());
+                }
+            }
+        }
+
+        @Override
+        public void updated(KubeObject before, KubeObject after) {
+            if (Workload.replicasOf(before) != Workload.replicasOf(after)
+                    || !before.owners().equals(after.owners())) {
+                added(after);
+            }
+        }
+
+        @Override
+        public void deleted(KubeObject owner) {
+            added(owner);
         }
     }
 }

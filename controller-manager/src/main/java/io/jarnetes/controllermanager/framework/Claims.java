@@ -46,10 +46,18 @@ public final class Claims {
     /**
      * The candidates that belong to the owner, after adoptions and releases.
      *
-     * @param adoptable whether an orphan may be adopted; for pods, whether it is active
+     * @throws ApiException if that can't be told yet, so that the owner must not act on the count
      */
     public <T extends KubeObject> List<T> claim(
-            KubeObject owner, LabelSelector selector, List<T> candidates, Predicate<T> adoptable) {
+            KubeObject owner, LabelSelector selector, List<T> candidates) {
+        return claim(owner, candidates, selector::matches);
+    }
+
+    /**
+     * @param matches whether an object should belong to the owner
+     */
+    public <T extends KubeObject> List<T> claim(
+            KubeObject owner, List<T> candidates, Predicate<T> matches) {
         List<T> claimed = new ArrayList<>();
         boolean checked = false;
         for (T candidate : candidates) {
@@ -58,25 +66,20 @@ public final class Claims {
                 if (!controller.uid().equals(owner.uid())) {
                     continue;
                 }
-                if (selector.matches(candidate)) {
+                if (matches.test(candidate)) {
                     claimed.add(candidate);
                 } else if (!owner.deleting()) {
                     release(owner, candidate);
                 }
                 continue;
             }
-            if (owner.deleting()
-                    || candidate.deleting()
-                    || !selector.matches(candidate)
-                    || !adoptable.test(candidate)) {
+            if (owner.deleting() || candidate.deleting() || !matches.test(candidate)) {
                 continue;
             }
-            if (!checked) {
-                if (!stillThere(owner)) {
-                    return claimed;
-                }
-                checked = true;
+            if (!checked && !stillThere(owner)) {
+                throw ApiException.retryLater(owner + " has just been deleted, and adopts nothing");
             }
+            checked = true;
             if (adopt(owner, candidate)) {
                 claimed.add(candidate);
             }
@@ -104,7 +107,14 @@ public final class Claims {
         if (!finalizers.isEmpty()) {
             metadata.set("$deleteFromPrimitiveList/finalizers", Json.tree(finalizers));
         }
-        boolean unused = patch(former, metadata);
+        try {
+            boolean unused = patch(former, metadata);
+        } catch (ApiException e) {
+            // 422: the UID differs, so the object that we owned is gone.
+            if (e.code() != 422) {
+                throw e;
+            }
+        }
     }
 
     private static ObjectNode metadata(KubeObject object, ObjectNode reference) {
@@ -123,8 +133,7 @@ public final class Claims {
                     Json.of("metadata", metadata));
             return true;
         } catch (ApiException e) {
-            // 422: the UID differs, so our object is gone, or it has another controller by now.
-            if (e.notFound() || e.code() == 422) {
+            if (e.notFound()) {
                 return false;
             }
             throw e;

@@ -1,6 +1,7 @@
 package io.jarnetes.controllermanager.framework;
 
 import io.jarnetes.kubemodel.objects.Pod;
+import io.jarnetes.kubemodel.parts.Container;
 import io.jarnetes.kubemodel.parts.ContainerStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 
 /**
@@ -27,7 +29,7 @@ public final class DeletionOrder {
      * The pods to delete.
      *
      * @param candidates active pods of the controller
-     * @param related active pods that count towards several on one node; includes the candidates
+     * @param related active pods that count towards several on one node
      * @param count how many to delete
      */
     public static List<Pod> choose(
@@ -51,6 +53,7 @@ public final class DeletionOrder {
                 .thenComparingInt(pod -> -onNode.getOrDefault(pod.nodeName(), 0))
                 .thenComparingLong(readyFor)
                 .thenComparingInt(pod -> -restarts(pod))
+                .thenComparingInt(pod -> -sidecarRestarts(pod))
                 .thenComparingLong(pod -> magnitude(pod.creationTimestamp(), now))
                 .thenComparing(Pod::uid);
     }
@@ -71,6 +74,19 @@ public final class DeletionOrder {
                 .orElse(0);
     }
 
+    private static int sidecarRestarts(Pod pod) {
+        List<String> sidecars =
+                pod.initContainers().stream()
+                        .filter(Container::sidecar)
+                        .map(Container::name)
+                        .toList();
+        return pod.initContainerStatuses().stream()
+                .filter(status -> sidecars.contains(status.name()))
+                .mapToInt(ContainerStatus::restartCount)
+                .max()
+                .orElse(0);
+    }
+
     private static long cost(Pod pod) {
         try {
             String cost = pod.annotation(COST);
@@ -82,7 +98,7 @@ public final class DeletionOrder {
 
     /** The binary logarithm of an age in nanoseconds; 0 for none. */
     private static long magnitude(Instant since, Instant now) {
-        long nanos = Math.max(0, Duration.between(since, now).toNanos());
+        long nanos = Math.max(0, TimeUnit.NANOSECONDS.convert(Duration.between(since, now)));
         return nanos == 0 ? 0 : 64 - Long.numberOfLeadingZeros(nanos);
     }
 }

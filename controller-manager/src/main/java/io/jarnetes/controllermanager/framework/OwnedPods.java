@@ -45,25 +45,22 @@ public final class OwnedPods implements Informer.Handler {
         return owned;
     }
 
-    /**
-     * The UID of the controller. Orphans are indexed by their namespace, with a slash that no UID
-     * has.
-     */
+    /** The namespace and the UID of the controller; an orphan has only its namespace. */
     private static List<String> indexed(KubeObject object) {
         OwnerReference controller = object.controller();
-        return List.of(controller == null ? "/" + object.namespace() : controller.uid());
+        return List.of(object.namespace() + "/" + (controller == null ? "" : controller.uid()));
     }
 
     /** The objects that the owner controls, and the orphans in its namespace. */
     public List<KubeObject> candidates(KubeObject owner) {
-        List<KubeObject> all = new ArrayList<>(objects.byIndex(INDEX, owner.uid()));
-        all.addAll(objects.byIndex(INDEX, "/" + owner.namespace()));
+        List<KubeObject> all = new ArrayList<>(of(owner));
+        all.addAll(objects.byIndex(INDEX, owner.namespace() + "/"));
         return all;
     }
 
     /** Objects that the owner controls. */
     public List<KubeObject> of(KubeObject owner) {
-        return objects.byIndex(INDEX, owner.uid());
+        return objects.byIndex(INDEX, owner.namespace() + "/" + owner.uid());
     }
 
     @Override
@@ -104,8 +101,8 @@ public final class OwnedPods implements Informer.Handler {
     }
 
     private void controller(KubeObject object, OwnerReference controller) {
-        if (controller.kind().equals(ownerResource.kind())
-                && controller.group().equals(ownerResource.group())) {
+        // Not by group: old objects name their owners in the group "extensions".
+        if (controller.kind().equals(ownerResource.kind())) {
             enqueue.accept(KubeObject.key(object.namespace(), controller.name()));
         }
     }

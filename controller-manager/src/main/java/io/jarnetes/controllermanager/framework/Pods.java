@@ -3,11 +3,17 @@ package io.jarnetes.controllermanager.framework;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.OwnerReference;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.objects.Pod;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Creates pods from templates. */
+/** Creates pods from templates, and finds out when pods become available. */
 public final class Pods {
 
     private Pods() {}
@@ -32,5 +38,20 @@ public final class Pods {
             metadata.withArrayProperty("ownerReferences").add(controller.tree());
         }
         return Json.of("metadata", metadata, "spec", template.path("spec").deepCopy());
+    }
+
+    /**
+     * The time until the next of the ready pods counts as available; empty if none waits for that.
+     */
+    public static Optional<Duration> nextAvailable(
+            List<Pod> pods, int minReadySeconds, Instant now) {
+        if (minReadySeconds == 0) {
+            return Optional.empty();
+        }
+        return pods.stream()
+                .flatMap(pod -> pod.readySince().stream())
+                .map(since -> Duration.between(now, since.plusSeconds(minReadySeconds)))
+                .filter(Duration::isPositive)
+                .min(Comparator.naturalOrder());
     }
 }

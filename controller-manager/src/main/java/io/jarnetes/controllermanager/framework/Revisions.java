@@ -13,6 +13,7 @@ import io.jarnetes.kubemodel.objects.workloads.RevisionedWorkload;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -39,15 +40,19 @@ public final class Revisions {
     public record Current(ControllerRevision revision, int collisions) {}
 
     private final ApiClient client;
-    private final Informer informer;
+    private final OwnedPods owned;
     private final Resource ownerResource;
     private final boolean stateful;
     private final Claims claims;
 
-    public Revisions(ApiClient client, Informer informer, Resource ownerResource) {
+    /**
+     * @param enqueue takes the keys of owners whose revisions have changed
+     */
+    public Revisions(
+            ApiClient client, Informer revisions, Informer owners, Consumer<String> enqueue) {
         this.client = client;
-        this.informer = informer;
-        this.ownerResource = ownerResource;
+        this.owned = OwnedPods.follow(owners, revisions, enqueue);
+        this.ownerResource = owners.resource();
         this.stateful = ownerResource.equals(Resource.STATEFUL_SETS);
         this.claims = new Claims(client, ownerResource, Resource.CONTROLLER_REVISIONS);
     }
@@ -55,11 +60,8 @@ public final class Revisions {
     /** The revisions of an owner, oldest first; adopts matching ones without an owner. */
     public List<ControllerRevision> of(RevisionedWorkload owner) {
         List<ControllerRevision> all =
-                informer.list(owner.namespace()).stream()
-                        .map(ControllerRevision::new)
-                        .filter(one -> one.controller() == null || one.controlledBy(owner.uid()))
-                        .toList();
-        return claims.claim(owner, owner.selector(), all, one -> true).stream()
+                owned.candidates(owner).stream().map(ControllerRevision::new).toList();
+        return claims.claim(owner, owner.selector(), all).stream()
                 .sorted(
                         Comparator.comparingLong(ControllerRevision::revision)
                                 .thenComparing(KubeObject::creationTimestamp)
@@ -78,15 +80,20 @@ public final class Revisions {
         long last = history.isEmpty() ? 0 : history.getLast().revision();
         int collisions = owner.collisionCount();
         ControllerRevision equal = null;
+        long lastOther = Long.MIN_VALUE;
         for (ControllerRevision revision : history) {
             if (same(revision, data)) {
                 equal = revision;
+            } else {
+                lastOther = revision.revision();
             }
         }
         if (equal == null) {
             return create(owner, data, last + 1, collisions);
         }
-        if (equal.revision() == last) {
+        // Two revisions have the same number if one was created before the informer showed the
+        // other.
+        if (equal.revision() > lastOther) {
             return new Current(equal, collisions);
         }
         ObjectNode tree = equal.copy();
@@ -176,7 +183,9 @@ public final class Revisions {
                 history.stream().filter(revision -> !live.contains(label(revision))).toList();
         // A StatefulSet may have a negative limit, which keeps all revisions.
         int limit = owner.revisionHistoryLimit();
-        int excess = limit < 0 ? 0 : old.size() - limit;
+        // For a DaemonSet, the revisions in use count towards the limit, except the present one.
+        int counted = stateful ? old.size() : history.size() - 1;
+        int excess = limit < 0 ? 0 : Math.min(counted - limit, old.size());
         for (int i = 0; i < excess; i++) {
             client.deleteIfThere(Resource.CONTROLLER_REVISIONS.path(old.get(i)), null);
         }

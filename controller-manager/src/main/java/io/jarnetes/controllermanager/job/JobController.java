@@ -105,7 +105,7 @@ public final class JobController implements Controller {
         }
         List<Pod> candidates = Pod.all(owned.candidates(job));
         keyed.read(key, candidates.size());
-        List<Pod> mine = claims.claim(job, job.selector(), candidates, pod -> true);
+        List<Pod> mine = claims.claim(job, job.selector(), candidates);
         JobPlan.Decision decision =
                 JobPlan.decide(
                         job,

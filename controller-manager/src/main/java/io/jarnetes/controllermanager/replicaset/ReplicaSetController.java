@@ -15,7 +15,6 @@ import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.informers.Informer;
-import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.OwnerReference;
@@ -23,7 +22,7 @@ import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.objects.workloads.ReplicaSet;
 import java.time.Clock;
-import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -88,18 +87,17 @@ public final class ReplicaSetController {
             keyed.read(key, 0);
             return;
         }
-        boolean settled = writes.settled(key);
+        if (!writes.settled(key)) {
+            // The informer lacks some of our own writes, and wakes us when it has them.
+            return;
+        }
         LabelSelector selector = set.selector();
         List<Pod> candidates = Pod.all(owned.candidates(set));
         keyed.read(key, candidates.size());
         List<Pod> active =
-                claims.claim(
-                        set,
-                        selector,
-                        candidates.stream().filter(Pod::active).toList(),
-                        pod -> true);
+                claims.claim(set, selector, candidates.stream().filter(Pod::active).toList());
         ApiException failure = null;
-        if (settled && !set.deleting()) {
+        if (!set.deleting()) {
             try {
                 scale(set, active);
             } catch (ApiException e) {
@@ -139,8 +137,7 @@ public final class ReplicaSetController {
         } else if (missing < 0) {
             List<Runnable> deletions = new ArrayList<>();
             int count = Math.min(-missing, BURST_REPLICAS);
-            for (Pod pod :
-                    DeletionOrder.choose(active, related(set, active), count, clock.instant())) {
+            for (Pod pod : DeletionOrder.choose(active, related(set), count, clock.instant())) {
                 deletions.add(() -> control.delete(set, pod));
             }
             List<ApiException> failures = SlowStart.batch(deletions);
@@ -152,12 +149,12 @@ public final class ReplicaSetController {
 
     /**
      * The active pods of all sets with the same owner. With them, scaling down can keep the pods of
-     * a rollout spread over the nodes.
+     * a rollout spread over the nodes. As upstream, a set without an owner has none.
      */
-    private List<Pod> related(ReplicaSet set, List<Pod> active) {
+    private List<Pod> related(ReplicaSet set) {
         OwnerReference owner = set.controller();
         if (owner == null) {
-            return active;
+            return List.of();
         }
         List<Pod> related = new ArrayList<>();
         for (KubeObject sibling : sets.list(set.namespace())) {
@@ -173,13 +170,10 @@ public final class ReplicaSetController {
             List<Pod> active,
             @Nullable Integer terminating,
             @Nullable ApiException failure) {
-        ObjectNode status =
-                ReplicaSetStatus.compute(set, active, terminating, failure, clock.instant());
-        int minReadySeconds = set.minReadySeconds();
-        ReplicaSet edited = new ReplicaSet(KubeObject.of(Json.of("status", status)));
-        if (minReadySeconds > 0 && edited.readyReplicas() != edited.availableReplicas()) {
-            keyed.addAfter(set.key(), Duration.ofSeconds(minReadySeconds));
-        }
+        Instant now = clock.instant();
+        ObjectNode status = ReplicaSetStatus.compute(set, active, terminating, failure, now);
+        Pods.nextAvailable(active, set.minReadySeconds(), now)
+                .ifPresent(delay -> keyed.addAfter(set.key(), delay));
         if (Trees.same(status, set.status())) {
             return;
         }

@@ -74,10 +74,15 @@ final class ReplicaSetStatus {
                 Conditions.remove(status, REPLICA_FAILURE);
             }
         } else if (!known) {
-            String reason = active < set.replicas() ? "FailedCreate" : "FailedDelete";
-            String message = failure.getMessage();
+            boolean creating = active < set.replicas();
+            String message = (creating ? "" : "unable to delete pods: ") + failure.getMessage();
             Conditions.set(
-                    status, REPLICA_FAILURE, "True", reason, message == null ? "" : message, now);
+                    status,
+                    REPLICA_FAILURE,
+                    "True",
+                    creating ? "FailedCreate" : "FailedDelete",
+                    message,
+                    now);
         }
     }
 }

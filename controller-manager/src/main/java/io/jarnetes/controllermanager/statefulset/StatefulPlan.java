@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -27,7 +28,7 @@ final class StatefulPlan {
     record Creation(int ordinal, boolean current) {}
 
     /**
-     * What to do now, in the order of the components; the rest follows in later steps.
+     * What to do now; the rest follows in later steps.
      *
      * @param repair pods whose claims and labels need checking
      * @param excess superfluous pods, whose claims need checking
@@ -38,6 +39,11 @@ final class StatefulPlan {
             List<Pod> excess,
             List<Pod> delete,
             ObjectNode status) {}
+
+    /** At most this many pods are created in one step. */
+    private static final int BURST_REPLICAS = 500;
+
+    private static final Pattern ORDINAL = Pattern.compile("0|[1-9]\\d{0,9}");
 
     private final StatefulSet set;
     private final Instant now;
@@ -85,7 +91,8 @@ final class StatefulPlan {
             return -1;
         }
         String number = name.substring(prefix.length());
-        return number.matches("0|[1-9]\\d{0,8}") ? Integer.parseInt(number) : -1;
+        long ordinal = ORDINAL.matcher(number).matches() ? Long.parseLong(number) : -1;
+        return ordinal > Integer.MAX_VALUE ? -1 : (int) ordinal;
     }
 
     private int start() {
@@ -93,7 +100,7 @@ final class StatefulPlan {
     }
 
     private int end() {
-        return start() + set.replicas();
+        return Math.clamp((long) start() + set.replicas(), 0, Integer.MAX_VALUE);
     }
 
     boolean wanted(int ordinal) {
@@ -132,18 +139,20 @@ final class StatefulPlan {
                 delete.add(pod);
             }
             boolean well = healthy(pod) && pod != null && !pod.finished();
-            if (set.ordered() && !well) {
+            if (set.ordered() ? !well : create.size() == BURST_REPLICAS) {
                 return false;
             }
         }
         return true;
     }
 
-    /** Whether a new pod gets the old template: below the partition, all pods keep it. */
+    /**
+     * Whether a new pod gets the old template: below the partition, all pods keep it. Without a
+     * partition, those do that the update hasn't reached yet.
+     */
     private boolean currentFor(int ordinal) {
-        return !currentName.equals(updateName)
-                && set.rolling()
-                && ordinal < start() + set.partition();
+        int kept = set.lacksPartition() ? set.currentReplicas() : set.partition();
+        return !currentName.equals(updateName) && set.rolling() && ordinal - start() < kept;
     }
 
     /** Deletes superfluous pods, starting with the highest ordinal. */
@@ -177,7 +186,7 @@ final class StatefulPlan {
      * Deletes one pod with an old template, going from the highest ordinal down to the partition.
      */
     private void update() {
-        for (int i = end() - 1; i >= start() + set.partition(); i--) {
+        for (int i = end() - 1; i - start() >= set.partition(); i--) {
             Pod pod = pods.get(i);
             if (pod != null
                     && !pod.deleting()

@@ -6,6 +6,7 @@ import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.objects.workloads.ControllerRevision;
 import io.jarnetes.kubemodel.objects.workloads.StatefulSet;
 import io.jarnetes.kubemodel.parts.PodVolume;
@@ -58,13 +59,38 @@ final class StatefulPod {
         ObjectNode spec = pod.withObjectProperty("spec");
         spec.put("hostname", name);
         String service = set.serviceName();
+        spec.remove("subdomain");
         Trees.putUnlessEmpty(spec, "subdomain", service);
         volumes(set, ordinal, spec);
         return pod;
     }
 
+    /** Whether the pod has a volume for each of its claims. An adopted pod may not. */
+    static boolean hasVolumes(StatefulSet set, int ordinal, Pod pod) {
+        for (JsonNode template : set.volumeClaimTemplates()) {
+            String claim = claimName(set, template, ordinal);
+            if (pod.volumes().stream()
+                    .noneMatch(volume ->
+                            volume.name().equals(Trees.name(template))
+                                    && volume.claimName().equals(claim))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Whether a claim with this name would belong to a pod of the set. */
+    static boolean isClaimOf(StatefulSet set, String claim) {
+        for (JsonNode template : set.volumeClaimTemplates()) {
+            if (claim.startsWith(Trees.name(template) + "-" + set.name() + "-")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Adds the volumes of claims, which replace those of the same names in the template. */
-    private static void volumes(StatefulSet set, int ordinal, ObjectNode spec) {
+    static void volumes(StatefulSet set, int ordinal, ObjectNode spec) {
         JsonNode templates = set.volumeClaimTemplates();
         if (templates.isEmpty()) {
             return;

@@ -1,27 +1,31 @@
 package io.jarnetes.controllermanager.statefulset;
 
+import io.jarnetes.controllermanager.framework.Attempts;
 import io.jarnetes.controllermanager.framework.Claims;
 import io.jarnetes.controllermanager.framework.Controller;
 import io.jarnetes.controllermanager.framework.ControllerContext;
 import io.jarnetes.controllermanager.framework.Keyed;
 import io.jarnetes.controllermanager.framework.OwnWrites;
 import io.jarnetes.controllermanager.framework.OwnedPods;
+import io.jarnetes.controllermanager.framework.Pods;
 import io.jarnetes.controllermanager.framework.Revisions;
 import io.jarnetes.controllermanager.framework.Tunable;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.EventRecorder;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.informers.Informer;
+import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.objects.workloads.ControllerRevision;
 import io.jarnetes.kubemodel.objects.workloads.StatefulSet;
 import java.time.Clock;
-import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Watches StatefulSets and pods, and carries out what {@link StatefulPlan} decides. */
+/** Watches StatefulSets, pods and claims, and carries out what {@link StatefulPlan} decides. */
 public final class StatefulSetController {
 
     private static final String ACCOUNT = "statefulset-controller";
@@ -32,7 +36,7 @@ public final class StatefulSetController {
     private final Informer sets;
     private final Informer pods;
     private final Informer volumeClaims;
-    private final Informer revisionInformer;
+
     private final OwnedPods owned;
     private final OwnWrites writes;
     private final Claims claims;
@@ -46,18 +50,27 @@ public final class StatefulSetController {
         this.sets = context.informer(Resource.STATEFUL_SETS);
         this.pods = context.informer(Resource.PODS);
         this.volumeClaims = context.informer(Resource.PERSISTENT_VOLUME_CLAIMS);
-        this.revisionInformer = context.informer(Resource.CONTROLLER_REVISIONS);
         this.writes = new OwnWrites(pods, context.monotonic());
         this.claims = new Claims(client, Resource.STATEFUL_SETS, Resource.PODS);
-        this.revisions = new Revisions(client, revisionInformer, Resource.STATEFUL_SETS);
         this.keyed =
                 new Keyed(context, "statefulsets", Tunable.STATEFUL_SET_SYNCS, this::reconcile)
-                        .watch(sets);
+                        .watch(sets)
+                        .watch(volumeClaims, this::setsOf);
+        this.revisions =
+                new Revisions(
+                        client, context.informer(Resource.CONTROLLER_REVISIONS), sets, keyed::add);
         this.owned = OwnedPods.follow(sets, pods, keyed::addPaced);
     }
 
     public static Controller start(ControllerContext context) {
         return new StatefulSetController(context).keyed.start();
+    }
+
+    private List<String> setsOf(KubeObject claim) {
+        return sets.list(claim.namespace()).stream()
+                .filter(set -> StatefulPod.isClaimOf(new StatefulSet(set), claim.name()))
+                .map(KubeObject::key)
+                .toList();
     }
 
     private void reconcile(String key) {
@@ -69,46 +82,52 @@ public final class StatefulSetController {
             keyed.read(key, 0);
             return;
         }
+        if (!settled) {
+            return;
+        }
         List<Pod> candidates = Pod.all(owned.candidates(set));
         keyed.read(key, candidates.size());
+        LabelSelector selector = set.selector();
         List<Pod> mine =
                 claims.claim(
                         set,
-                        set.selector(),
                         candidates,
-                        pod -> StatefulPlan.ordinal(set, pod.name()) >= 0);
-        if (set.deleting() || !settled) {
-            return;
+                        pod -> selector.matches(pod) && StatefulPlan.ordinal(set, pod.name()) >= 0);
+        Instant now = clock.instant();
+        Pods.nextAvailable(mine, set.minReadySeconds(), now)
+                .ifPresent(delay -> keyed.addAfter(key, delay));
+        if (set.deleting()) {
+            // Its revisions may be gone already, and must not come back.
+            StatefulPlan plan =
+                    new StatefulPlan(
+                            set,
+                            mine,
+                            set.currentRevision(),
+                            set.updateRevision(),
+                            set.collisionCount(),
+                            now);
+            client.updateStatus(Resource.STATEFUL_SETS, set, plan.decide().status());
+        } else {
+            step(set, mine, now);
         }
+    }
+
+    private void step(StatefulSet set, List<Pod> mine, Instant now) {
         List<ControllerRevision> history = revisions.of(set);
         Revisions.Current found = revisions.current(set, history);
         ControllerRevision update = found.revision();
         ControllerRevision current = current(set, history, update);
-        StatefulPlan plan =
-                new StatefulPlan(
-                        set,
-                        mine,
-                        current.name(),
-                        update.name(),
-                        found.collisions(),
-                        clock.instant());
-        StatefulPlan.Decision decision = plan.decide();
+        StatefulPlan.Decision decision =
+                new StatefulPlan(set, mine, current.name(), update.name(), found.collisions(), now)
+                        .decide();
+        // The status comes first: a conflict shows that the decision was based on an old set.
         client.updateStatus(Resource.STATEFUL_SETS, set, decision.status());
-        for (StatefulPlan.Creation creation : decision.create()) {
-            pods(set).create(creation.ordinal(), creation.current() ? current : update);
-        }
-        decision.repair().forEach(pod -> pods(set).repair(pod));
-        decision.excess().forEach(pod -> pods(set).own(pod, false));
-        decision.delete().forEach(pod -> pods(set).delete(pod));
-        truncate(set, history, mine, current, update);
-        int minReadySeconds = set.minReadySeconds();
-        if (minReadySeconds > 0) {
-            keyed.addAfter(key, Duration.ofSeconds(minReadySeconds));
-        }
-    }
-
-    private StatefulPods pods(StatefulSet set) {
-        return new StatefulPods(client, events, volumeClaims, writes, set);
+        Attempts attempts = new Attempts();
+        attempts.run(() ->
+                new StatefulPods(client, events, volumeClaims, writes, set)
+                        .perform(decision, current, update));
+        attempts.run(() -> truncate(set, history, mine, current, update));
+        attempts.finish();
     }
 
     private static ControllerRevision current(

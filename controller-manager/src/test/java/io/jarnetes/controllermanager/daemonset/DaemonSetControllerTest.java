@@ -8,6 +8,7 @@ import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -163,5 +164,110 @@ class DaemonSetControllerTest {
                                         .number(0, "status", "currentNumberScheduled")
                                 == 1);
         assertThat(world.get(Resource.PODS, "mine").deleting()).isFalse();
+    }
+
+    private void edit(String spec) {
+        world.edit(Resource.DAEMON_SETS, "agent", "{spec: %s}".formatted(spec));
+    }
+
+    private void image(String image) {
+        edit("{template: {spec: {containers: [{name: c, image: %s}]}}}".formatted(image));
+    }
+
+    @Test
+    void aTimedTolerationOfAnUnreachableNodeIsReplaced() {
+        begin(1);
+        edit(
+                "{template: {spec: {tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 5}]}}}");
+        world.start(DaemonSetController::start);
+        assertThat(new Pod(world.pods().getFirst()).tolerations())
+                .hasSize(6)
+                .allMatch(toleration -> toleration.seconds() == null);
+    }
+
+    @Test
+    void theStatusIsWrittenEvenIfPodsAreRefused() {
+        begin(2);
+        world.server().forbid("POST pods");
+        world.start(DaemonSetController::start);
+        assertThat(
+                        world.get(Resource.DAEMON_SETS, "agent")
+                                .number(0, "status", "desiredNumberScheduled"))
+                .isEqualTo(2);
+    }
+
+    @Test
+    void aRefusedDeletionDoesNotStopCreations() {
+        begin(1);
+        world.start(DaemonSetController::start);
+        world.server().forbid("DELETE pods");
+        world.edit(Resource.NODES, "node-0", "{spec: {taints: [{key: k, effect: NoExecute}]}}");
+        world.put(Resource.NODES, "{metadata: {name: node-1}}");
+        world.settle();
+        assertThat(Pod.all(world.pods())).extracting(DaemonPlan::node).contains("node-1");
+    }
+
+    @Test
+    void aSurgeGoesOnWhenTheNewPodIsAvailable() {
+        begin(1);
+        edit(
+                "{minReadySeconds: 30, updateStrategy: {rollingUpdate: {maxUnavailable: 0, maxSurge: 1}}}");
+        world.start(DaemonSetController::start);
+        bind();
+        world.advance(Duration.ofSeconds(30));
+        image("v2");
+        world.until("the second pod", () -> !settled(1, "v2"));
+        world.advance(Duration.ofSeconds(29));
+        assertThat(world.pods()).hasSize(2).noneMatch(KubeObject::deleting);
+        world.advance(Duration.ofSeconds(1));
+        world.until("only the new pod", () -> settled(1, "v2"));
+    }
+
+    @Test
+    void aDeletedRevisionComesBack() {
+        begin(1);
+        world.start(DaemonSetController::start);
+        List<String> names = world.names(Resource.CONTROLLER_REVISIONS);
+        world.delete(Resource.CONTROLLER_REVISIONS, names.getFirst());
+        world.settle();
+        assertThat(world.names(Resource.CONTROLLER_REVISIONS)).isEqualTo(names);
+    }
+
+    @Test
+    void revisionsInUseCountTowardsTheHistoryLimit() {
+        begin(1);
+        edit("{revisionHistoryLimit: 1, updateStrategy: {type: OnDelete}}");
+        world.start(DaemonSetController::start);
+        for (String image : List.of("v2", "v3")) {
+            image(image);
+            world.settle();
+        }
+        assertThat(world.store().list(Resource.CONTROLLER_REVISIONS, "ns"))
+                .extracting(revision -> revision.number(0, "revision"))
+                .containsExactlyInAnyOrder(1, 3);
+    }
+
+    @Test
+    void aFinishedOrphanIsAdoptedAndReplaced() {
+        begin(1);
+        world.put(
+                Resource.PODS,
+                "{metadata: {namespace: ns, name: ended, labels: {app: agent}}, spec: {nodeName: node-0}, status: {phase: Failed}}");
+        world.start(DaemonSetController::start);
+        assertThat(world.names(Resource.PODS)).hasSize(1).doesNotContain("ended");
+    }
+
+    @Test
+    void aChangeOfTheSetEndsTheBackoffOfFailedPods() {
+        begin(1);
+        world.start(DaemonSetController::start);
+        for (int i = 0; i < 2; i++) {
+            world.end(world.pods().getFirst(), "Failed");
+            world.settle();
+        }
+        assertThat(Pod.all(world.pods())).singleElement().matches(Pod::failed);
+        edit("{minReadySeconds: 1}");
+        world.settle();
+        assertThat(Pod.all(world.pods())).singleElement().matches(Pod::pending);
     }
 }

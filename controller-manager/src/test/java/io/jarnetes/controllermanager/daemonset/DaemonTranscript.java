@@ -120,7 +120,7 @@ final class DaemonTranscript implements Transcripts.Interpreter {
                                 Pod.all(pods.all()),
                                 hash,
                                 clock.instant(),
-                                node -> backoff.left("s", node))
+                                node -> backoff.left(new DaemonSet(set), node))
                         .decide(Node.all(List.copyOf(nodes.values())));
         List<String> out = new ArrayList<>();
         decision.events()
@@ -131,7 +131,7 @@ final class DaemonTranscript implements Transcripts.Interpreter {
                                                 event.warning() ? "Warning" : "Normal",
                                                 event.reason(),
                                                 event.message())));
-        decision.failed().forEach(node -> backoff.failed("s", node));
+        decision.failed().forEach(node -> backoff.failed(new DaemonSet(set), node));
         out.addAll(FakePods.line("delete", decision.delete()));
         decision.delete().forEach(pod -> pods.state(pod.name(), "deleted", clock.instant()));
         decision.create().forEach(node -> out.add("create " + make(node, hash) + " on " + node));

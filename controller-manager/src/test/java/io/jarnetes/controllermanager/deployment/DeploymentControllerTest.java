@@ -7,10 +7,14 @@ import io.jarnetes.controllermanager.replicaset.ReplicaSetController;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.Pod;
+import io.jarnetes.kubemodel.objects.workloads.Deployment;
 import io.jarnetes.kubemodel.objects.workloads.ReplicaSet;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The Deployment and ReplicaSet controllers together. */
 class DeploymentControllerTest {
@@ -159,5 +163,97 @@ class DeploymentControllerTest {
         KubeObject old = world.get(Resource.REPLICA_SETS, "old");
         assertThat(old.controlledBy(world.get(Resource.DEPLOYMENTS, "web").uid())).isTrue();
         assertThat(new ReplicaSet(old).replicas()).isZero();
+    }
+
+    private void rollOut(String... images) {
+        deployment("{type: RollingUpdate, rollingUpdate: {maxSurge: 4, maxUnavailable: 0}}");
+        world.start(DeploymentController::start, ReplicaSetController::replicaSets);
+        for (String image : images) {
+            image(image);
+            world.until(image, () -> rolledOut(image));
+        }
+    }
+
+    private String progress() {
+        return world.get(Resource.DEPLOYMENTS, "web").condition("Progressing").reason();
+    }
+
+    @Test
+    void aPausedDeploymentRestsAfterItsDeadline() {
+        rollOut("v1");
+        world.edit(Resource.DEPLOYMENTS, "web", "{spec: {paused: true}}");
+        world.advance(Duration.ofHours(1));
+        world.edit(Resource.DEPLOYMENTS, "web", "{metadata: {labels: {look: again}}}");
+        world.settle();
+        assertThat(progress()).isEqualTo("DeploymentPaused");
+    }
+
+    @Test
+    void aTerminatingDeploymentRestsAfterItsDeadline() {
+        rollOut();
+        world.delete(Resource.DEPLOYMENTS, "web", "Foreground");
+        world.advance(Duration.ofHours(1));
+        assertThat(progress()).isEqualTo("ReplicaSetUpdated");
+    }
+
+    @Test
+    void aStuckRolloutTimesOut() {
+        rollOut();
+        world.advance(Duration.ofSeconds(599));
+        assertThat(progress()).isEqualTo("ReplicaSetUpdated");
+        world.advance(Duration.ofSeconds(2));
+        assertThat(progress()).isEqualTo("ProgressDeadlineExceeded");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, v2, 'DeploymentRollback: Rolled back deployment \"web\" to revision 2'",
+        "1, v1, 'DeploymentRollback: Rolled back deployment \"web\" to revision 1'",
+        "3, v3, 'DeploymentRollbackTemplateUnchanged: The rollback revision contains'",
+        "9, v3, 'DeploymentRollbackRevisionNotFound: Unable to find the revision'"
+    })
+    void anAnnotationAsksForARollback(int revision, String image, String event) {
+        rollOut("v1", "v2", "v3");
+        world.edit(
+                Resource.DEPLOYMENTS,
+                "web",
+                "{metadata: {annotations: {%s: '%d'}}}".formatted(Rollback.ANNOTATION, revision));
+        world.until(image, () -> rolledOut(image));
+        Deployment deployment = new Deployment(world.get(Resource.DEPLOYMENTS, "web"));
+        assertThat(deployment.annotations()).containsOnlyKeys(ReplicaSets.REVISION);
+        assertThat(deployment.templatePod().labels()).containsOnlyKeys("app");
+        assertThat(world.events()).anyMatch(one -> one.startsWith(event));
+    }
+
+    @Test
+    void theSameAmountInAnotherUnitStartsNoRollout() {
+        rollOut();
+        for (String memory : List.of("1Gi", "1073741824")) {
+            world.edit(
+                    Resource.DEPLOYMENTS,
+                    "web",
+                    "{spec: {template: {spec: {containers: [{name: c, resources: {limits: {memory: '%s'}}}]}}}}"
+                            .formatted(memory));
+            world.settle();
+            assertThat(sets()).hasSize(2);
+        }
+    }
+
+    @Test
+    void anEmptyAnnotationReachesTheReplicaSet() {
+        rollOut();
+        world.edit(Resource.DEPLOYMENTS, "web", "{metadata: {annotations: {flag: ''}}}");
+        world.settle();
+        assertThat(sets().getFirst().annotations()).containsEntry("flag", "");
+    }
+
+    @Test
+    void aNewReplicaSetHasNoTerminatingPods() {
+        deployment("{type: Recreate}");
+        world.start(DeploymentController::start);
+        assertThat(
+                        world.get(Resource.DEPLOYMENTS, "web")
+                                .number(-1, "status", "terminatingReplicas"))
+                .isZero();
     }
 }

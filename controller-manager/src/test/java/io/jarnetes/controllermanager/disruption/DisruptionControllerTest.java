@@ -5,16 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.controllermanager.framework.World;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.TestObjects;
+import io.jarnetes.kubemodel.Condition;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.objects.workloads.PodDisruptionBudget;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DisruptionControllerTest {
 
@@ -158,5 +162,101 @@ class DisruptionControllerTest {
             assertThat(Trees.integer(status, -1, "desiredHealthy")).isEqualTo(wanted);
             assertThat(Trees.integer(status, -1, "observedGeneration")).isEqualTo(3);
         }
+    }
+
+    private static final String PROXY =
+            "{apiVersion: example.com/v1, kind: Proxy, name: c, uid: c, controller: true}";
+
+    private String failure() {
+        return world.get(Resource.POD_DISRUPTION_BUDGETS, "b")
+                .condition("DisruptionAllowed")
+                .message();
+    }
+
+    @Test
+    void theResourceOfACustomControllerComesFromDiscovery() {
+        pods(3, 0, PROXY);
+        budget("maxUnavailable: 1");
+        assertThat(failure())
+                .isEqualTo("no matches for kind \"Proxy\" in version \"example.com/v1\"");
+        Resource proxies = new Resource("example.com", "v1", "proxies", "Proxy", true);
+        world.server().serve(proxies);
+        world.put(
+                proxies, "{metadata: {namespace: ns, name: c, uid: another}, spec: {replicas: 3}}");
+        pods(2, 0, PROXY);
+        world.settle();
+        assertThat(failure()).startsWith("found no controllers for pod");
+        world.put(proxies, "{metadata: {namespace: ns, name: c, uid: c}, spec: {replicas: 3}}");
+        pods(2, 0, PROXY);
+        says("3 of 3 healthy, 2 wanted, 1 allowed, SufficientPods");
+    }
+
+    @Test
+    void finishedPodsAreExpectedToo() {
+        pods(2, 0, "");
+        world.end(world.get(Resource.PODS, "p0"), "Succeeded");
+        budget("minAvailable: 1");
+        says("1 of 2 healthy, 1 wanted, 0 allowed, InsufficientPods");
+    }
+
+    @Test
+    void aBudgetWithoutALimitAsksNoController() {
+        pods(1, 0, PROXY);
+        budget("");
+        says("1 of 0 healthy, 0 wanted, 0 allowed, InsufficientPods");
+    }
+
+    @Test
+    void followsPodsThatLeaveTheSelectorAndControllersThatGrow() {
+        world.put(
+                Resource.STATEFUL_SETS,
+                "{metadata: {namespace: ns, name: s, uid: s}, spec: {replicas: 3}}");
+        pods(3, 0, "{apiVersion: apps/v1, kind: StatefulSet, name: s, uid: s, controller: true}");
+        budget("maxUnavailable: 1");
+        world.edit(Resource.STATEFUL_SETS, "s", "{spec: {replicas: 4}}");
+        says("3 of 4 healthy, 3 wanted, 0 allowed, InsufficientPods");
+        world.edit(Resource.PODS, "p0", "{metadata: {labels: {app: other}}}");
+        says("2 of 4 healthy, 3 wanted, 0 allowed, InsufficientPods");
+    }
+
+    @Test
+    void reportsAnEvictedPodThatStaysAndAPodWithTwoBudgets() {
+        pods(2, 0, "");
+        budget("minAvailable: 1");
+        world.status(
+                Resource.POD_DISRUPTION_BUDGETS,
+                "b",
+                "{status: {disruptedPods: {p0: '2026-01-01T00:00:00Z'}}}");
+        says("1 of 2 healthy, 1 wanted, 0 allowed, InsufficientPods");
+        world.advance(Duration.ofMinutes(2));
+        says("2 of 2 healthy, 1 wanted, 1 allowed, SufficientPods");
+        world.put(
+                Resource.POD_DISRUPTION_BUDGETS,
+                "{metadata: {namespace: ns, name: all}, spec: {selector: {}}}");
+        world.settle();
+        pods(1, 0, "");
+        world.settle();
+        assertThat(world.events())
+                .anyMatch(event -> event.startsWith("NotDeleted"))
+                .anyMatch(event -> event.startsWith("MultiplePodDisruptionBudgets"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PreemptionByScheduler, Running, False",
+        "TerminationByKubelet, Running, True",
+        "DeletionByPodGC, Failed, True"
+    })
+    void aDisruptionTargetThatIsNotDeletedIsReset(String reason, String phase, String later) {
+        world.put(
+                Resource.PODS,
+                "{metadata: {namespace: ns, name: p}, status: {phase: %s, conditions: [%s]}}"
+                        .formatted(phase, Condition.disruptionTarget(World.START, reason, "m")));
+        world.start(DisruptionController::start).advance(Duration.ofSeconds(119));
+        assertThat(world.get(Resource.PODS, "p").conditionTrue("DisruptionTarget")).isTrue();
+        world.advance(Duration.ofSeconds(1));
+        Condition condition = world.get(Resource.PODS, "p").condition("DisruptionTarget");
+        assertThat(condition.status()).isEqualTo(later);
+        assertThat(condition.reason()).isEqualTo(condition.isTrue() ? reason : "");
     }
 }

@@ -60,4 +60,22 @@ class DeletionOrderTest {
                                 + " 'lastTransitionTime': '2026-01-01T23:59:59Z'}]}}");
         assertThat(first(pod("a"), young)).isEqualTo("young");
     }
+
+    @Test
+    void podsWhoseSidecarsRestartComeFirst() {
+        KubeObject restarted =
+                with(
+                        pod("z"),
+                        "{'spec': {'initContainers': [{'name': 's', 'restartPolicy': 'Always'}]}, 'status': {'initContainerStatuses': [{'name': 's', 'restartCount': 1}]}}");
+        assertThat(first(pod("a"), restarted)).isEqualTo("z");
+    }
+
+    @Test
+    void aPodMayBeReadyForCenturies() {
+        KubeObject ancient =
+                with(
+                        pod("a"),
+                        "{'status': {'conditions': [{'type': 'Ready', 'status': 'True', 'lastTransitionTime': '1000-01-01T00:00:00Z'}]}}");
+        assertThat(first(ancient, pod("b"))).isEqualTo("b");
+    }
 }

@@ -8,6 +8,7 @@ import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.Pod;
+import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -215,5 +216,76 @@ class ReplicaSetControllerTest {
                                 .present("status", "terminatingReplicas"))
                 .isFalse();
         assertThat(world.pods().getFirst().name()).matches("rc-[a-z0-9]{5}");
+    }
+
+    @Test
+    void eachPodCountsAsAvailableAtItsOwnTime() {
+        set(1);
+        world.edit(Resource.REPLICA_SETS, "web", "{spec: {minReadySeconds: 30}}");
+        world.start(ReplicaSetController::replicaSets).work();
+        world.advance(Duration.ofSeconds(4));
+        world.edit(Resource.REPLICA_SETS, "web", "{spec: {replicas: 2}}");
+        world.settle();
+        world.work();
+        world.advance(Duration.ofSeconds(26));
+        assertThat(status("availableReplicas")).isEqualTo(1);
+        world.advance(Duration.ofSeconds(4));
+        assertThat(status("availableReplicas")).isEqualTo(2);
+    }
+
+    private void orphan(String name, String node) {
+        world.run(
+                world.put(
+                        Resource.PODS,
+                        "{metadata: {namespace: ns, name: %s, labels: {app: web}}, spec: {nodeName: %s}}"
+                                .formatted(name, node)));
+    }
+
+    @Test
+    void aSetWithoutAnOwnerDeletesItsYoungestPodWhereverItRuns() {
+        orphan("old-1", "a");
+        orphan("old-2", "a");
+        world.advance(Duration.ofHours(1));
+        orphan("young", "b");
+        set(2);
+        world.start(ReplicaSetController::replicaSets);
+        assertThat(active()).extracting(KubeObject::name).containsExactly("old-1", "old-2");
+    }
+
+    @Test
+    void aSetThatIsGoneDoesNotReplaceTheOrphansThatItCannotAdopt() {
+        set(1);
+        world.start(ReplicaSetController::replicaSets);
+        world.server().hold(Resource.REPLICA_SETS);
+        world.delete(Resource.REPLICA_SETS, "web");
+        world.edit(
+                Resource.PODS, active().getFirst().name(), "{metadata: {ownerReferences: null}}");
+        world.settle();
+        assertThat(active()).singleElement().matches(pod -> pod.owners().isEmpty());
+    }
+
+    @Test
+    void aCopyOfAPodInAnotherNamespaceDoesNotCount() {
+        set(1);
+        world.put(
+                Resource.PODS,
+                "{metadata: {namespace: other, name: copy, labels: {app: web}, ownerReferences: [%s]}}"
+                        .formatted(
+                                Resource.REPLICA_SETS
+                                        .controllerReference(
+                                                world.get(Resource.REPLICA_SETS, "web"))
+                                        .tree()));
+        world.start(ReplicaSetController::replicaSets);
+        assertThat(active()).hasSize(1);
+    }
+
+    @Test
+    void aFailedDeletionSetsACondition() {
+        orphan("a", "a");
+        set(0);
+        world.server().forbid("DELETE pods");
+        world.start(ReplicaSetController::replicaSets);
+        assertThat(world.get(Resource.REPLICA_SETS, "web").condition("ReplicaFailure").message())
+                .isEqualTo("unable to delete pods: refused");
     }
 }

@@ -187,8 +187,7 @@ class StatefulSetControllerTest {
                                 == 3);
         assertThat(world.pods()).as("waits until the old claim is deleted").hasSize(1);
         world.delete(Resource.PERSISTENT_VOLUME_CLAIMS, "data-db-1");
-        world.settle();
-        world.edit(Resource.STATEFUL_SETS, "db", "{metadata: {annotations: {look: twice}}}");
+
         world.until("two ready pods again", () -> settled(2));
         world.edit(
                 Resource.STATEFUL_SETS,

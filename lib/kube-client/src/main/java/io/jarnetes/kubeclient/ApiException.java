@@ -44,6 +44,11 @@ public final class ApiException extends RuntimeException {
         return failure;
     }
 
+    /** For work that can't go on in the present state of the cluster, and is to be tried again. */
+    public static ApiException retryLater(String message) {
+        return new ApiException(409, "Conflict", message, Trees.object());
+    }
+
     /** The HTTP status, or 0 where no answer came. */
     public int code() {
         return code;

@@ -4,6 +4,7 @@ import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
@@ -72,6 +73,52 @@ public final class Discovery {
             }
         }
         return new Answer(resources, failures);
+    }
+
+    /**
+     * The resource of a kind.
+     *
+     * @param scalable whether it has the subresource {@code scale}
+     */
+    public record Kind(Resource resource, boolean scalable) {}
+
+    /**
+     * Looks up a kind in one version of its group, with a single request.
+     *
+     * @return empty if the server doesn't have it there
+     */
+    public Optional<Kind> kind(String apiVersion, String kind) {
+        int slash = apiVersion.indexOf('/');
+        String group = apiVersion.substring(0, Math.max(0, slash));
+        String version = apiVersion.substring(slash + 1);
+        String root = group.isEmpty() ? "/api/" : "/apis/" + Resource.escape(group) + "/";
+        List<JsonNode> served;
+        try {
+            served = Trees.items(client.get(root + Resource.escape(version)), "resources");
+        } catch (ApiException e) {
+            if (e.notFound()) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+        for (JsonNode one : served) {
+            String plural = Trees.text(one, "name");
+            if (Trees.text(one, "kind").equals(kind) && !plural.contains("/")) {
+                return Optional.of(
+                        new Kind(
+                                new Resource(
+                                        group,
+                                        version,
+                                        plural,
+                                        kind,
+                                        Trees.flag(one, "namespaced")),
+                                served.stream()
+                                        .anyMatch(other ->
+                                                Trees.text(other, "name")
+                                                        .equals(plural + "/scale"))));
+            }
+        }
+        return Optional.empty();
     }
 
     private static void aggregated(JsonNode answer, List<Served> resources, List<String> failures) {

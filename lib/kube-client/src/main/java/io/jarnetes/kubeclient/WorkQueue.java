@@ -28,6 +28,9 @@ public final class WorkQueue<K> {
     private static final long FIRST_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long LAST_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1000);
 
+    /** Objects may ask for any delay, but differences of nanoseconds overflow after 292 years. */
+    private static final Duration LONGEST_DELAY = Duration.ofDays(100 * 365);
+
     private record Delayed<K>(K item, long atNanos) {}
 
     private final LongSupplier nanoTime;
@@ -84,7 +87,8 @@ public final class WorkQueue<K> {
                 addNow(item);
                 return;
             }
-            long at = nanoTime.getAsLong() + delay.toNanos();
+            Duration bounded = delay.compareTo(LONGEST_DELAY) > 0 ? LONGEST_DELAY : delay;
+            long at = nanoTime.getAsLong() + bounded.toNanos();
             Long waiting = waitingUntil.get(item);
             if (closed || waiting != null && waiting - at <= 0) {
                 return;

@@ -19,7 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -61,7 +61,7 @@ public final class FakeApiServer implements Settler.Server, AutoCloseable {
     private final FakeStore store;
     private final HttpServer http;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final Map<String, Resource> resources = new TreeMap<>();
+    private final Map<String, Resource> resources = new ConcurrentSkipListMap<>();
     private final FakeWatches watches;
     private final AtomicInteger answering = new AtomicInteger();
     private final AtomicInteger requests = new AtomicInteger();
@@ -75,7 +75,7 @@ public final class FakeApiServer implements Settler.Server, AutoCloseable {
     public FakeApiServer(FakeStore store, List<Resource> served) {
         this.store = store;
         this.watches = new FakeWatches(store);
-        served.forEach(one -> resources.put(one.apiVersion() + "/" + one.plural(), one));
+        served.forEach(this::serve);
         try {
             http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         } catch (IOException e) {
@@ -84,6 +84,11 @@ public final class FakeApiServer implements Settler.Server, AutoCloseable {
         http.setExecutor(threads);
         http.createContext("/", this::handle);
         http.start();
+    }
+
+    /** Adds a resource to discovery, as a CRD does. */
+    public void serve(Resource resource) {
+        resources.put(resource.apiVersion() + "/" + resource.plural(), resource);
     }
 
     public FakeStore store() {
@@ -106,6 +111,13 @@ public final class FakeApiServer implements Settler.Server, AutoCloseable {
     /** Refuses each request for which the rule returns an exception, with that exception. */
     public void refuse(Function<Ask, @Nullable ApiException> rule) {
         refusals = rule;
+    }
+
+    /** Refuses, with 403 and the message "refused", the requests that begin like "POST pods". */
+    public void forbid(String request) {
+        ApiException refusal =
+                ApiException.of(403, FakeRefusals.status(403, "Forbidden", "refused"));
+        refuse(ask -> ask.toString().startsWith(request) ? refusal : null);
     }
 
     /** Allows SubjectAccessReviews whose spec matches; all others are denied. */

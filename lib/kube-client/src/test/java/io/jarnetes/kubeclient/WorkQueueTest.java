@@ -106,4 +106,11 @@ class WorkQueueTest {
         assertThat(queue.take()).isNull();
         closer.join();
     }
+
+    @Test
+    void aDelayOfCenturiesIsNeverDue() {
+        WorkQueue<String> patient = new WorkQueue<>(() -> 0);
+        patient.addAfter("a", Duration.ofSeconds(Long.MAX_VALUE));
+        assertThat(patient.state("queue").busy()).isFalse();
+    }
 }

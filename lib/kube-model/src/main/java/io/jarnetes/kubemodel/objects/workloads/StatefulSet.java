@@ -28,6 +28,14 @@ public final class StatefulSet extends RevisionedWorkload {
         return !text("spec", "updateStrategy", "type").equals("OnDelete");
     }
 
+    /**
+     * Whether it asks for a rolling update without settings, so that no partition was defaulted.
+     */
+    public boolean lacksPartition() {
+        return text("spec", "updateStrategy", "type").equals("RollingUpdate")
+                && !present("spec", "updateStrategy", "rollingUpdate");
+    }
+
     /** Pods with lower ordinals keep the old template. */
     public int partition() {
         return number(0, "spec", "updateStrategy", "rollingUpdate", "partition");
@@ -59,5 +67,15 @@ public final class StatefulSet extends RevisionedWorkload {
     /** The name of the revision that pods had before an update. */
     public String currentRevision() {
         return text("status", "currentRevision");
+    }
+
+    /** The name of the revision of the template that its status is about. */
+    public String updateRevision() {
+        return text("status", "updateRevision");
+    }
+
+    /** How many pods have the {@link #currentRevision}. */
+    public int currentReplicas() {
+        return number(0, "status", "currentReplicas");
     }
 }
