@@ -4,6 +4,7 @@ import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.Watchdog;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.controllermanager.framework.Controller;
 import io.jarnetes.controllermanager.framework.ControllerContext;
 import io.jarnetes.controllermanager.framework.Tunable;
@@ -49,6 +50,7 @@ public final class ControllerManager implements AutoCloseable {
     private final Supervisor supervisor;
     private volatile boolean closed;
     private final Clock clock;
+    private final Metrics metrics = new Metrics();
     private final ApiClient client;
     private final Informers informers;
     private final @Nullable ServiceAccountClients accounts;
@@ -69,7 +71,7 @@ public final class ControllerManager implements AutoCloseable {
         this.clock = time.clock();
         this.log = log;
         this.supervisor = new Supervisor(log, this::fatal);
-        this.client = ApiClient.connect(config.kubeconfig(), USER_AGENT);
+        this.client = ApiClient.connect(config.kubeconfig(), USER_AGENT, metrics);
         this.informers = new Informers(client, log, supervisor);
         this.accounts = config.useServiceAccountCredentials() ? accounts(time) : null;
         Function<String, ApiClient> clients =
@@ -84,6 +86,7 @@ public final class ControllerManager implements AutoCloseable {
                         config.settings(),
                         time,
                         monotonic,
+                        metrics,
                         log,
                         supervisor);
         ServingConfig server = config.serving();
@@ -92,7 +95,7 @@ public final class ControllerManager implements AutoCloseable {
                     server == null
                             ? null
                             : ServingEndpoint.start(
-                                    server, SelfSigned::entry, client, this::healthy, log);
+                                    server, SelfSigned::entry, client, this::healthy, metrics, log);
         } catch (IOException | RuntimeException e) {
             closeClients();
             throw e;
@@ -104,7 +107,8 @@ public final class ControllerManager implements AutoCloseable {
     }
 
     private ServiceAccountClients accounts(ServerTime time) throws IOException {
-        ApiClient connection = ApiClient.connect(config.kubeconfig().anonymous(), USER_AGENT);
+        ApiClient connection =
+                ApiClient.connect(config.kubeconfig().anonymous(), USER_AGENT, metrics);
         return new ServiceAccountClients(client, connection, USER_AGENT, time, log);
     }
 

@@ -4,6 +4,7 @@ import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.Watchdog;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.EventRecorder;
 import io.jarnetes.kubeclient.Resource;
@@ -41,6 +42,7 @@ public final class Scheduler implements AutoCloseable {
     private final Supervisor supervisor;
     private volatile boolean closed;
     private final Clock clock;
+    private final SchedulerMetrics attempts;
     private final ApiClient client;
     private final Informers informers;
     private final Cache cache = new Cache();
@@ -59,7 +61,8 @@ public final class Scheduler implements AutoCloseable {
         this.clock = time.clock();
         this.log = log;
         this.supervisor = new Supervisor(log, this::fatal);
-        this.client = ApiClient.connect(config.kubeconfig(), USER_AGENT);
+        Metrics metrics = new Metrics();
+        this.client = ApiClient.connect(config.kubeconfig(), USER_AGENT, metrics);
         this.informers = new Informers(client, log, supervisor);
         this.queue =
                 new SchedulingQueue(
@@ -67,6 +70,7 @@ public final class Scheduler implements AutoCloseable {
                         config.lastBackoff(),
                         config.longestUnschedulable(),
                         System::nanoTime);
+        this.attempts = new SchedulerMetrics(metrics, queue);
         this.events =
                 new EventRecorder(
                         client.withOwnLimit(),
@@ -92,7 +96,12 @@ public final class Scheduler implements AutoCloseable {
                     server == null
                             ? null
                             : ServingEndpoint.start(
-                                    server, SelfSigned::entry, client, () -> !lost.isDone(), log);
+                                    server,
+                                    SelfSigned::entry,
+                                    client,
+                                    () -> !lost.isDone(),
+                                    metrics,
+                                    log);
         } catch (IOException | RuntimeException e) {
             closeClients();
             throw e;
@@ -187,6 +196,7 @@ public final class Scheduler implements AutoCloseable {
                             nominator,
                             profiles,
                             events,
+                            attempts,
                             new SplittableRandom(),
                             clock,
                             log,

@@ -49,6 +49,7 @@ final class SchedulingLoop implements Runnable {
     private final Nominator nominator;
     private final Map<String, Profile> profiles;
     private final EventRecorder events;
+    private final SchedulerMetrics metrics;
     private final RandomGenerator random;
     private final Log log;
     private final Tasks bindings;
@@ -62,6 +63,7 @@ final class SchedulingLoop implements Runnable {
             Nominator nominator,
             Map<String, Profile> profiles,
             EventRecorder events,
+            SchedulerMetrics metrics,
             RandomGenerator random,
             Clock clock,
             Log log,
@@ -77,6 +79,7 @@ final class SchedulingLoop implements Runnable {
         this.nominator = nominator;
         this.profiles = Map.copyOf(profiles);
         this.events = events;
+        this.metrics = metrics;
         this.random = random;
         this.log = log;
     }
@@ -108,6 +111,7 @@ final class SchedulingLoop implements Runnable {
             throw e;
         } catch (RuntimeException e) {
             log.error("Error scheduling pod; retrying", "pod", pod.key(), "err", e);
+            metrics.failed(queued);
             queue.failed(queued, true);
         }
     }
@@ -125,6 +129,7 @@ final class SchedulingLoop implements Runnable {
         start += placement.looked();
         NodeInfo node = placement.node();
         if (node != null) {
+            metrics.searched(queued);
             cache.assume(pod, node.name());
             String kept = nominator.assumed(pod.uid());
             if (!kept.isEmpty() && !kept.equals(node.name())) {
@@ -175,9 +180,11 @@ final class SchedulingLoop implements Runnable {
             String actual = binder.bind(pod, node);
             queue.done(pod.uid());
             if (!actual.equals(node)) {
+                metrics.failed(queued);
                 cache.moved(pod, actual);
                 return;
             }
+            metrics.scheduled(queued);
             events.record(
                     EventRecorder.reference(pod.pod(), ""),
                     "Normal",
@@ -187,6 +194,7 @@ final class SchedulingLoop implements Runnable {
         } catch (StoppedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
+            metrics.failed(queued);
             cache.forget(pod.uid());
             if (e instanceof ApiException refused && refused.notFound()) {
                 queue.done(pod.uid());
@@ -220,6 +228,8 @@ final class SchedulingLoop implements Runnable {
             QueuedPod queued, Set<String> plugins, String message, @Nullable String nominated) {
         PodInfo pod = queued.pod();
         log.debug("Unable to schedule pod; waiting", "pod", pod.key(), "err", message);
+        metrics.searched(queued);
+        metrics.unschedulable(queued);
         queue.failed(queued.refused(plugins), false);
         nominator.nominate(pod, nominated == null ? pod.nominatedNode() : nominated);
         status.unscheduled(pod.pod(), "Unschedulable", message, nominated);

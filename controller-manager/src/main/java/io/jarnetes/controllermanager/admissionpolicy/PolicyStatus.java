@@ -25,7 +25,7 @@ public final class PolicyStatus {
         Informer policies = context.informer(Resource.VALIDATING_ADMISSION_POLICIES);
         return new Keyed(
                         context,
-                        "vap-status",
+                        "validatingadmissionpolicy-status",
                         Tunable.POLICY_STATUS_SYNCS,
                         key -> policies.get(key).ifPresent(policy -> write(client, policy)))
                 .watch(policies)

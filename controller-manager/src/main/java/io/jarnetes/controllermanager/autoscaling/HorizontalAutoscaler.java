@@ -51,7 +51,12 @@ public final class HorizontalAutoscaler {
         this.settings = context.settings();
         this.kinds = new Kinds(client);
         this.recommender = new Recommender(context, new MetricsClient(metrics, kinds), events);
-        this.keyed = new Keyed(context, ACCOUNT, Tunable.AUTOSCALER_SYNCS, this::reconcile);
+        this.keyed =
+                new Keyed(
+                        context,
+                        "horizontalpodautoscaler",
+                        Tunable.AUTOSCALER_SYNCS,
+                        this::reconcile);
         autoscalers.handle(new SpecChanges());
     }
 

@@ -43,7 +43,7 @@ public final class BootstrapSigner {
         this.configMaps = context.informer(Resource.CONFIG_MAPS);
         this.secrets = context.informer(Resource.SECRETS);
         this.keyed =
-                new Keyed(context, "bootstrapsigner", 1, this::reconcile)
+                new Keyed(context, "bootstrap_signer_queue", 1, this::reconcile)
                         .watch(configMaps, map -> wakeIf(map.key().equals(CLUSTER_INFO)))
                         .watch(secrets, secret -> wakeIf(Tokens.of(secret).isPresent()));
     }

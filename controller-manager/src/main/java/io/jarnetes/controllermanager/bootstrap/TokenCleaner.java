@@ -24,7 +24,7 @@ public final class TokenCleaner {
         this.client = context.client("token-cleaner");
         this.clock = context.clock();
         this.secrets = context.informer(Resource.SECRETS);
-        this.keyed = new Keyed(context, "tokencleaner", 1, this::reconcile).watch(secrets);
+        this.keyed = new Keyed(context, "token_cleaner", 1, this::reconcile).watch(secrets);
     }
 
     public static Controller start(ControllerContext context) {

@@ -38,7 +38,7 @@ public final class ClusterRoleAggregation {
         this.client = context.client(ACCOUNT);
         this.roles = context.informer(Resource.CLUSTER_ROLES);
         this.keyed =
-                new Keyed(context, "clusterroles", WORKERS, this::reconcile)
+                new Keyed(context, "ClusterRoleAggregator", WORKERS, this::reconcile)
                         .watch(roles, role -> aggregates());
     }
 

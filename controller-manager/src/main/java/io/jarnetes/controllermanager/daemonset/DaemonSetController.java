@@ -67,7 +67,7 @@ public final class DaemonSetController {
         this.control = new PodControl(client, events, writes);
         this.claims = new Claims(client, Resource.DAEMON_SETS, Resource.PODS);
         this.keyed =
-                new Keyed(context, "daemonsets", Tunable.DAEMON_SET_SYNCS, this::reconcile)
+                new Keyed(context, "daemonset", Tunable.DAEMON_SET_SYNCS, this::reconcile)
                         .watch(sets);
         this.revisions =
                 new Revisions(

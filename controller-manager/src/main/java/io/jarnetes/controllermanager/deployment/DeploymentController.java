@@ -52,7 +52,7 @@ public final class DeploymentController {
         this.written = new LastWrite(sets);
         this.claims = new Claims(client, Resource.DEPLOYMENTS, Resource.REPLICA_SETS);
         this.keyed =
-                new Keyed(context, "deployments", Tunable.DEPLOYMENT_SYNCS, this::reconcile)
+                new Keyed(context, "deployment", Tunable.DEPLOYMENT_SYNCS, this::reconcile)
                         .watch(deployments);
         this.ownedSets = OwnedPods.follow(deployments, sets, keyed::add);
         pods.handle(new PodDeletions());

@@ -44,7 +44,7 @@ public final class EndpointSliceController {
         this.slices = context.informer(Resource.ENDPOINT_SLICES);
         this.writes = new OwnWrites(slices, context.monotonic());
         this.keyed =
-                new Keyed(context, "endpointslices", Tunable.ENDPOINT_SLICE_SYNCS, this::reconcile);
+                new Keyed(context, "endpoint_slice", Tunable.ENDPOINT_SLICE_SYNCS, this::reconcile);
         this.most = context.settings().get(Tunable.ENDPOINTS_PER_SLICE);
         Duration batch = context.settings().get(Tunable.ENDPOINT_SLICE_BATCH);
         ServiceWatch.follow(services, pods, key -> keyed.addPaced(key, batch));

@@ -43,7 +43,7 @@ public final class EndpointSliceMirroring implements Controller {
         this.loop =
                 new Keyed(
                                 context,
-                                "endpointslicemirroring",
+                                "endpoint_slice_mirroring",
                                 Tunable.MIRRORING_SYNCS,
                                 this::reconcile)
                         .watch(services)

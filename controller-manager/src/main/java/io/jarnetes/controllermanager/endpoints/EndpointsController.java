@@ -46,7 +46,7 @@ public final class EndpointsController {
         this.pods = context.informer(Resource.PODS);
         this.endpoints = context.informer(Resource.ENDPOINTS);
         this.keyed =
-                new Keyed(context, "endpoints", Tunable.ENDPOINTS_SYNCS, this::reconcile)
+                new Keyed(context, "endpoint", Tunable.ENDPOINTS_SYNCS, this::reconcile)
                         .watch(endpoints);
         Duration batch = context.settings().get(Tunable.ENDPOINTS_BATCH);
         ServiceWatch.follow(services, pods, key -> keyed.addPaced(key, batch));

@@ -3,6 +3,7 @@ package io.jarnetes.controllermanager.framework;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.EventRecorder;
@@ -49,7 +50,8 @@ public final class ControllerContext implements AutoCloseable {
             List<EventRecorder> recorders,
             List<ServerTime.Following> preparations,
             List<ReconcileLoop<?>> loops,
-            Tasks firstRound) {}
+            Tasks firstRound,
+            Metrics metrics) {}
 
     /**
      * @param clients gives the client of a service account
@@ -65,6 +67,7 @@ public final class ControllerContext implements AutoCloseable {
             Settings settings,
             ServerTime time,
             Clock monotonic,
+            Metrics metrics,
             Log log,
             Supervisor supervisor) {
         this(
@@ -80,7 +83,8 @@ public final class ControllerContext implements AutoCloseable {
                         new CopyOnWriteArrayList<>(),
                         new CopyOnWriteArrayList<>(),
                         new CopyOnWriteArrayList<>(),
-                        Tasks.of("first-round", supervisor)));
+                        Tasks.of("first-round", supervisor),
+                        metrics));
     }
 
     private ControllerContext(
@@ -162,6 +166,7 @@ public final class ControllerContext implements AutoCloseable {
     /**
      * A work queue for a controller, not yet started.
      *
+     * @param name labels its metrics, so it is that of upstream's queue if there is one
      * @param workers how many keys are processed in parallel
      */
     public <K> ReconcileLoop<K> loop(
@@ -177,6 +182,7 @@ public final class ControllerContext implements AutoCloseable {
                             needed.forEach(Informer::awaitSynced);
                             reconciler.reconcile(key);
                         });
+        loop.measure(shared.metrics);
         shared.loops.add(loop);
         return loop;
     }

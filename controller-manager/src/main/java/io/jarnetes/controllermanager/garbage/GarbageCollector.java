@@ -75,9 +75,15 @@ public final class GarbageCollector implements Controller {
         this.discovery = new Discovery(context.client(ACCOUNT));
         this.informers = context.informers();
         this.collector = new Collector(context.client(ACCOUNT), graph, this::enqueue, log);
-        this.checks = context.loop("garbage", Tunable.GARBAGE_SYNCS, collector::check);
-        this.orphans = context.loop("orphans", Tunable.GARBAGE_SYNCS, this::orphan);
-        this.resources = context.loop("resources", 1, key -> sync());
+        this.checks =
+                context.loop(
+                        "garbage_collector_attempt_to_delete",
+                        Tunable.GARBAGE_SYNCS,
+                        collector::check);
+        this.orphans =
+                context.loop(
+                        "garbage_collector_attempt_to_orphan", Tunable.GARBAGE_SYNCS, this::orphan);
+        this.resources = context.loop("garbage_collector_discovery", 1, key -> sync());
     }
 
     public static Controller start(ControllerContext context) {

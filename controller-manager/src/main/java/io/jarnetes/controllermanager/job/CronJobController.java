@@ -58,7 +58,7 @@ public final class CronJobController {
         this.jobs = context.informer(Resource.JOBS);
         this.written = new LastWrite(cronJobs);
         this.keyed =
-                new Keyed(context, "cronjobs", Tunable.CRON_JOB_SYNCS, this::reconcile)
+                new Keyed(context, "cronjob", Tunable.CRON_JOB_SYNCS, this::reconcile)
                         .watch(cronJobs)
                         .watch(jobs, CronJobController::owner);
     }

@@ -64,8 +64,8 @@ public final class JobController implements Controller {
         this.writes = new OwnWrites(pods, context.monotonic());
         this.control = new PodControl(client, events, writes);
         this.claims = new Claims(client, Resource.JOBS, Resource.PODS, List.of(JobPods.FINALIZER));
-        this.keyed = new Keyed(context, "jobs", Tunable.JOB_SYNCS, this::reconcile);
-        this.orphans = new Keyed(context, "job-orphans", 1, this::orphan);
+        this.keyed = new Keyed(context, "job", Tunable.JOB_SYNCS, this::reconcile);
+        this.orphans = new Keyed(context, "job_orphan_pod", 1, this::orphan);
         this.owned = OwnedPods.follow(jobs, pods, keyed::addPaced);
         jobs.handle(new JobHandler());
         pods.handle(

@@ -59,7 +59,7 @@ public final class NamespaceController {
         this.client = context.client(ACCOUNT);
         this.discovery = new Discovery(client);
         this.namespaces = context.informer(Resource.NAMESPACES);
-        this.keyed = new Keyed(context, "namespaces", Tunable.NAMESPACE_SYNCS, this::reconcile);
+        this.keyed = new Keyed(context, "namespace", Tunable.NAMESPACE_SYNCS, this::reconcile);
         namespaces.handle(
                 Informer.Handler.of(namespace -> {
                     if (namespace.deleting()) {

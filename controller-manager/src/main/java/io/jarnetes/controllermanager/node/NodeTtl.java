@@ -24,7 +24,7 @@ public final class NodeTtl {
         Informer nodes = context.informer(Resource.NODES);
         return new Keyed(
                         context,
-                        "ttl",
+                        "ttlcontroller",
                         5,
                         key -> nodes.get(key).ifPresent(node -> set(client, nodes, node)))
                 .watch(nodes)

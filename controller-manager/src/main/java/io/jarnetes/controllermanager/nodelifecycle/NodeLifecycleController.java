@@ -103,7 +103,7 @@ public final class NodeLifecycleController {
         this.nodes = context.informer(Resource.NODES);
         this.pods = context.informer(Resource.PODS);
         this.leases = context.informer(Resource.LEASES);
-        this.keyed = new Keyed(context, "nodes", WORKERS, this::reconcile);
+        this.keyed = new Keyed(context, "node_lifecycle_controller", WORKERS, this::reconcile);
         pods.index("node", pod -> List.of(new Pod(pod).nodeName()));
         nodes.handle(
                 new Informer.Handler() {

@@ -58,7 +58,7 @@ public final class TaintEviction {
         this.events = context.events(COMPONENT, ACCOUNT);
         this.nodes = context.informer(Resource.NODES);
         this.pods = context.informer(Resource.PODS);
-        this.keyed = new Keyed(context, "taint-eviction", WORKERS, this::reconcile);
+        this.keyed = new Keyed(context, "noexec_taint_pod", WORKERS, this::reconcile);
         pods.index("node", pod -> List.of(new Pod(pod).nodeName()));
         pods.handle(
                 Informer.Handler.of(pod -> {

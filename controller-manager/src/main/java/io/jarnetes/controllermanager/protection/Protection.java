@@ -53,7 +53,7 @@ public final class Protection {
                         claims,
                         "kubernetes.io/pvc-protection",
                         used);
-        return new Keyed(context, "pvc-protection", 5, protection::reconcile)
+        return new Keyed(context, "pvcprotection", 5, protection::reconcile)
                 .watch(claims)
                 .watch(pods, Protection::claimKeys)
                 .start();
@@ -79,7 +79,7 @@ public final class Protection {
                         volumes,
                         "kubernetes.io/pv-protection",
                         volume -> new PersistentVolume(volume).bound());
-        return new Keyed(context, "pv-protection", 5, protection::reconcile).watch(volumes).start();
+        return new Keyed(context, "pvprotection", 5, protection::reconcile).watch(volumes).start();
     }
 
     /** Protects VolumeAttributesClasses; a class is in use while a volume or claim names it. */
@@ -100,7 +100,7 @@ public final class Protection {
                         classes,
                         "kubernetes.io/vac-protection",
                         used);
-        return new Keyed(context, "vac-protection", 5, protection::reconcile)
+        return new Keyed(context, "vacprotection", 5, protection::reconcile)
                 .watch(classes)
                 .watch(
                         volumes,

@@ -47,7 +47,8 @@ public final class ResourceQuotaController {
         this.client = context.client(ACCOUNT);
         this.period = context.settings().get(Tunable.QUOTA_PERIOD);
         this.quotas = context.informer(Resource.RESOURCE_QUOTAS);
-        this.keyed = new Keyed(context, "resourcequota", Tunable.QUOTA_SYNCS, this::reconcile);
+        this.keyed =
+                new Keyed(context, "resourcequota_primary", Tunable.QUOTA_SYNCS, this::reconcile);
         quotas.handle(new NewLimits());
         this.clock = context.clock();
         this.counted =

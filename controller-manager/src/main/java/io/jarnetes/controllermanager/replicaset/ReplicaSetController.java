@@ -58,7 +58,8 @@ public final class ReplicaSetController {
         this.writes = new OwnWrites(pods, context.monotonic());
         this.control = new PodControl(client, context.events(account, account), writes);
         this.claims = new Claims(client, resource, Resource.PODS);
-        this.keyed = new Keyed(context, resource.plural(), workers, this::reconcile).watch(sets);
+        String queue = resource.equals(Resource.REPLICA_SETS) ? "replicaset" : "replicationmanager";
+        this.keyed = new Keyed(context, queue, workers, this::reconcile).watch(sets);
         this.owned = OwnedPods.follow(sets, pods, keyed::addPaced);
     }
 

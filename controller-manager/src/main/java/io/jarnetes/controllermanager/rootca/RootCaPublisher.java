@@ -39,7 +39,7 @@ public final class RootCaPublisher {
         this.namespaces = context.informer(Resource.NAMESPACES);
         this.configMaps = context.informer(Resource.CONFIG_MAPS);
         this.keyed =
-                new Keyed(context, "root-ca", WORKERS, this::reconcile)
+                new Keyed(context, "root_ca_cert_publisher", WORKERS, this::reconcile)
                         .watch(namespaces)
                         .watch(
                                 configMaps,

@@ -28,7 +28,7 @@ public final class ServiceAccountController {
         this.namespaces = context.informer(Resource.NAMESPACES);
         this.accounts = context.informer(Resource.SERVICE_ACCOUNTS);
         this.keyed =
-                new Keyed(context, "serviceaccounts", WORKERS, this::reconcile)
+                new Keyed(context, "serviceaccount", WORKERS, this::reconcile)
                         .watch(namespaces)
                         .watch(
                                 accounts,

@@ -36,7 +36,7 @@ public final class ServiceCidrController {
 
     public static Controller start(ControllerContext context) {
         ServiceCidrController controller = new ServiceCidrController(context);
-        return new Keyed(context, "servicecidr", 5, controller::reconcile)
+        return new Keyed(context, "ipaddresses", 5, controller::reconcile)
                 .watch(controller.ranges)
                 .watch(
                         controller.addresses,

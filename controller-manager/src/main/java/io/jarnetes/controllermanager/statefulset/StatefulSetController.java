@@ -53,7 +53,7 @@ public final class StatefulSetController {
         this.writes = new OwnWrites(pods, context.monotonic());
         this.claims = new Claims(client, Resource.STATEFUL_SETS, Resource.PODS);
         this.keyed =
-                new Keyed(context, "statefulsets", Tunable.STATEFUL_SET_SYNCS, this::reconcile)
+                new Keyed(context, "statefulset", Tunable.STATEFUL_SET_SYNCS, this::reconcile)
                         .watch(sets)
                         .watch(volumeClaims, this::setsOf);
         this.revisions =

@@ -48,7 +48,11 @@ public final class TokenController {
             return () -> {};
         }
         TokenController controller = new TokenController(context, key);
-        return new Keyed(context, "tokens", Tunable.TOKEN_SYNCS, controller::reconcile)
+        return new Keyed(
+                        context,
+                        "serviceaccount_tokens_secret",
+                        Tunable.TOKEN_SYNCS,
+                        controller::reconcile)
                 .watch(controller.secrets)
                 .watch(controller.accounts, controller::secretsOf)
                 .start();

@@ -31,7 +31,7 @@ public final class TtlAfterFinished {
         this.client = context.client("ttl-after-finished-controller");
         this.jobs = context.informer(Resource.JOBS);
         this.keyed =
-                new Keyed(context, "ttlafterfinished", Tunable.TTL_SYNCS, this::reconcile)
+                new Keyed(context, "ttl_jobs_to_delete", Tunable.TTL_SYNCS, this::reconcile)
                         .watch(jobs);
     }
 

@@ -42,7 +42,7 @@ public final class EphemeralVolumes implements Controller {
         this.loop =
                 new Keyed(
                                 context,
-                                "ephemeral-volumes",
+                                "ephemeral_volume",
                                 Tunable.EPHEMERAL_VOLUME_SYNCS,
                                 this::reconcile)
                         .watch(pods, EphemeralVolumes::keyIfEphemeral)

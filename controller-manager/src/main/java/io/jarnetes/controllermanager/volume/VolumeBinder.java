@@ -56,7 +56,7 @@ public final class VolumeBinder implements Controller {
         this.consumers = new Consumers(pods);
         // One worker, so that two claims can't take the same volume.
         this.claimLoop =
-                new Keyed(context, "volume-claims", 1, this::claim)
+                new Keyed(context, "claims", 1, this::claim)
                         .watch(claims)
                         .watch(volumes, volume -> pending())
                         .watch(classes, storageClass -> pending());

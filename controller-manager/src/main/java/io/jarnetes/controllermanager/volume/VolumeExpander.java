@@ -23,7 +23,7 @@ public final class VolumeExpander {
         EventRecorder events = context.events("volume_expand", ACCOUNT);
         return new Keyed(
                         context,
-                        "volume-expand",
+                        "volume_expand",
                         1,
                         key ->
                                 claims.get(key)

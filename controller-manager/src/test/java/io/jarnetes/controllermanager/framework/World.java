@@ -1,6 +1,7 @@
 package io.jarnetes.controllermanager.framework;
 
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.FakeCluster;
 import io.jarnetes.kubeclient.Resource;
@@ -77,6 +78,7 @@ public final class World extends FakeCluster {
                         settings,
                         time(),
                         time().monotonic(),
+                        new Metrics(),
                         Log.none(),
                         supervisor());
     }

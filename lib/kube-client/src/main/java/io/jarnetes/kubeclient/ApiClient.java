@@ -1,5 +1,7 @@
 package io.jarnetes.kubeclient;
 
+import io.jarnetes.base.metrics.Metrics;
+import io.jarnetes.base.metrics.RestClientMetrics;
 import io.jarnetes.kubeclient.http.ClientLoop;
 import io.jarnetes.kubeclient.http.ClientRequest;
 import io.jarnetes.kubeclient.http.ClientResponse;
@@ -66,15 +68,22 @@ public final class ApiClient implements AutoCloseable {
     private final Login login;
     private final String userAgent;
     private final Duration timeout;
+    private final RestClientMetrics metrics;
     private final boolean owner;
     private final Semaphore turns = new Semaphore(MAX_IN_FLIGHT, true);
 
     private ApiClient(
-            Transport http, Login login, String userAgent, Duration timeout, boolean owner) {
+            Transport http,
+            Login login,
+            String userAgent,
+            Duration timeout,
+            RestClientMetrics metrics,
+            boolean owner) {
         this.http = http;
         this.login = login;
         this.userAgent = userAgent;
         this.timeout = timeout;
+        this.metrics = metrics;
         this.owner = owner;
     }
 
@@ -86,16 +95,26 @@ public final class ApiClient implements AutoCloseable {
         return connect(config, userAgent, new ClientLoop());
     }
 
+    /** Makes a client whose requests are counted, as are those of the clients derived from it. */
+    public static ApiClient connect(KubeConfig config, String userAgent, Metrics metrics)
+            throws IOException {
+        return connect(config, userAgent, new ClientLoop(), metrics);
+    }
+
     /** Makes a client that shares its network thread with others. */
     public static ApiClient connect(KubeConfig config, String userAgent, ClientLoop loop)
             throws IOException {
+        return connect(config, userAgent, loop, new Metrics());
+    }
+
+    private static ApiClient connect(
+            KubeConfig config, String userAgent, ClientLoop loop, Metrics metrics)
+            throws IOException {
         Credentials credentials = config.credentials();
-        return new ApiClient(
-                new Transport(config, CONNECT_TIMEOUT, ClientTls.of(config, credentials), loop),
-                credentials,
-                userAgent,
-                REQUEST_TIMEOUT,
-                true);
+        Transport http =
+                new Transport(config, CONNECT_TIMEOUT, ClientTls.of(config, credentials), loop);
+        RestClientMetrics requests = new RestClientMetrics(metrics, http.authority());
+        return new ApiClient(http, credentials, userAgent, REQUEST_TIMEOUT, requests, true);
     }
 
     /**
@@ -104,22 +123,22 @@ public final class ApiClient implements AutoCloseable {
      * does nothing.
      */
     public ApiClient withToken(Supplier<String> bearer, String agent) {
-        return new ApiClient(http, Login.bearer(bearer), agent, timeout, false);
+        return new ApiClient(http, Login.bearer(bearer), agent, timeout, metrics, false);
     }
 
     /** The same client with another time limit for requests other than watches. */
     public ApiClient withTimeout(Duration limit) {
-        return new ApiClient(http, login, userAgent, limit, false);
+        return new ApiClient(http, login, userAgent, limit, metrics, false);
     }
 
     /** The same client, whose requests don't wait behind this one's. */
     public ApiClient withOwnLimit() {
-        return new ApiClient(http, login, userAgent, timeout, false);
+        return new ApiClient(http, login, userAgent, timeout, metrics, false);
     }
 
     /** The same user with another name in managed fields. */
     public ApiClient withUserAgent(String agent) {
-        return new ApiClient(http, login, agent, timeout, false);
+        return new ApiClient(http, login, agent, timeout, metrics, false);
     }
 
     /**
@@ -263,11 +282,15 @@ public final class ApiClient implements AutoCloseable {
      * @param limit how long to wait for the headers of the response
      */
     public InputStream stream(String path, String accept, Duration limit) {
-        HttpStream response =
-                ApiResponses.await(
-                        http.stream(request("GET", path, accept, JSON_TYPE, null)),
-                        "GET " + path,
-                        limit);
+        ClientRequest request = request("GET", path, accept, JSON_TYPE, null);
+        HttpStream response;
+        int code = RestClientMetrics.NO_RESPONSE;
+        try {
+            response = ApiResponses.await(http.stream(request), "GET " + path, limit);
+            code = response.code();
+        } finally {
+            metrics.count("GET", code);
+        }
         login.answered(response.code());
         if (response.successful()) {
             return response.body();
@@ -295,6 +318,7 @@ public final class ApiClient implements AutoCloseable {
             String method, String path, @Nullable JsonNode object) {
         String what = method + " " + path;
         byte[] body = object == null ? null : Json.bytes(object);
+        long start = System.nanoTime();
         CompletableFuture<ClientResponse> sent;
         try {
             sent = http.send(request(method, path, JSON_TYPE, JSON_TYPE, body));
@@ -306,10 +330,12 @@ public final class ApiClient implements AutoCloseable {
                 .handle((response, failure) -> {
                     if (failure != null) {
                         sent.cancel(true);
+                        metrics.ended(method, RestClientMetrics.NO_RESPONSE, start);
                         Throwable cause = failure.getCause();
                         throw ApiException.unreachable(
                                 what, cause == null ? ApiResponses.timedOut(timeout) : cause);
                     }
+                    metrics.ended(method, response.code(), start);
                     login.answered(response.code());
                     return KubeObject.of(ApiResponses.parse(what, ApiResponses.body(response)));
                 });
@@ -319,11 +345,16 @@ public final class ApiClient implements AutoCloseable {
             String method, String path, String accept, String contentType, byte @Nullable [] body) {
         ClientRequest request = request(method, path, accept, contentType, body);
         ClientResponse response;
+        int code = RestClientMetrics.NO_RESPONSE;
+        // The wait for a turn counts, as the wait for client-go's rate limiter does.
+        long start = System.nanoTime();
         awaitTurn();
         try {
             response = ApiResponses.await(http.send(request), method + " " + path, timeout);
+            code = response.code();
         } finally {
             turns.release();
+            metrics.ended(method, code, start);
         }
         login.answered(response.code());
         return ApiResponses.body(response);

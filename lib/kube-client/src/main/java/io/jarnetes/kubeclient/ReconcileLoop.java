@@ -4,6 +4,7 @@ import io.jarnetes.base.Activity;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +53,11 @@ public final class ReconcileLoop<K> implements Activity, AutoCloseable {
         this.supervisor = supervisor;
         this.queue = new WorkQueue<>(time::nanoTime);
         this.following = time.follow(queue::clockMoved);
+    }
+
+    /** Reports the queue in the program's metrics; to be called before its first use. */
+    public void measure(Metrics metrics) {
+        queue.measure(metrics, name);
     }
 
     /** Starts the workers; until then, keys only collect in the queue. */

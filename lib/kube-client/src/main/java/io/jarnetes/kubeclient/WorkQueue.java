@@ -1,6 +1,8 @@
 package io.jarnetes.kubeclient;
 
 import io.jarnetes.base.Activity;
+import io.jarnetes.base.metrics.Metrics;
+import io.jarnetes.base.metrics.QueueMetrics;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -40,15 +42,16 @@ public final class WorkQueue<K> {
 
     /**
      * Items that need processing: those in the queue, and those that must come back after {@link
-     * #done}.
+     * #done}. The value is the time since which an item needs it.
      */
-    private final Set<K> dirty = new HashSet<>();
+    private final Map<K, Long> dirty = new HashMap<>();
 
     private final Set<K> processing = new HashSet<>();
     private final PriorityQueue<Delayed<K>> later =
             new PriorityQueue<>((a, b) -> Long.signum(a.atNanos() - b.atNanos()));
     private final Map<K, Long> waitingUntil = new HashMap<>();
     private final Map<K, Integer> failures = new HashMap<>();
+    private @Nullable QueueMetrics metrics;
     private long taken;
     private boolean closed;
 
@@ -58,6 +61,22 @@ public final class WorkQueue<K> {
      */
     public WorkQueue(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
+    }
+
+    /** Reports this queue in the program's metrics; to be called before its first use. */
+    void measure(Metrics all, String name) {
+        metrics = new QueueMetrics(all, name);
+        metrics.depthFrom(this::depth);
+    }
+
+    private int depth() {
+        lock.lock();
+        try {
+            promote();
+            return dirty.size();
+        } finally {
+            lock.unlock();
+        }
     }
 
     public void add(K item) {
@@ -70,8 +89,15 @@ public final class WorkQueue<K> {
     }
 
     private void addNow(K item) {
-        if (closed || !dirty.add(item)) {
+        addAt(item, nanoTime.getAsLong());
+    }
+
+    private void addAt(K item, long nanos) {
+        if (closed || dirty.putIfAbsent(item, nanos) != null) {
             return;
+        }
+        if (metrics != null) {
+            metrics.added();
         }
         if (!processing.contains(item)) {
             queue.addLast(item);
@@ -161,7 +187,10 @@ public final class WorkQueue<K> {
                 long wait = promote();
                 K item = queue.pollFirst();
                 if (item != null) {
-                    dirty.remove(item);
+                    Long since = dirty.remove(item);
+                    if (metrics != null && since != null) {
+                        metrics.taken(nanoTime.getAsLong() - since);
+                    }
                     processing.add(item);
                     taken++;
                     return item;
@@ -197,7 +226,7 @@ public final class WorkQueue<K> {
             later.poll();
             // An entry that an earlier time has replaced doesn't count.
             if (waitingUntil.remove(next.item(), next.atNanos())) {
-                addNow(next.item());
+                addAt(next.item(), next.atNanos());
             }
         }
     }
@@ -206,7 +235,7 @@ public final class WorkQueue<K> {
         lock.lock();
         try {
             processing.remove(item);
-            if (dirty.contains(item)) {
+            if (dirty.containsKey(item)) {
                 queue.addLast(item);
                 changed.signal();
             }

@@ -213,7 +213,7 @@ public final class SchedulingQueue implements Activity {
                 if (next != null) {
                     taken++;
                     inFlight.put(next.uid(), new Attempt(moves, null, false));
-                    return next.attempted();
+                    return next.attempted(nanoTime.getAsLong());
                 }
                 if (wait == Long.MAX_VALUE) {
                     changed.await();

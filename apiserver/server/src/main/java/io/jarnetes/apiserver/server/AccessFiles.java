@@ -15,6 +15,7 @@ import io.jarnetes.apiserver.server.webhook.KubeconfigServer;
 import io.jarnetes.base.MonotonicClock;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.base.tls.Followed;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.kubemodel.Trees;
@@ -72,7 +73,7 @@ record AccessFiles(
      * @throws IOException when a file can't be read
      * @throws IllegalArgumentException when keys don't belong together
      */
-    static AccessFiles read(ApiServerConfig config, Log log) throws IOException {
+    static AccessFiles read(ApiServerConfig config, Metrics metrics, Log log) throws IOException {
         List<PublicKey> verifying = new ArrayList<>();
         config.tokens().verifyingKeys().forEach(file -> verifying.addAll(Pem.publicKeys(file)));
         ServiceAccountKeys keys = new ServiceAccountKeys(verifying);
@@ -87,7 +88,7 @@ record AccessFiles(
                 new KubeletTls(config.kubelets(), () -> identity(config.serving())),
                 AdmissionFile.read(config.admission().configuration(), log),
                 issuers(config),
-                webhook(config, log),
+                webhook(config, metrics, log),
                 authorizers(config.authorization()),
                 policies(config.authorization(), log));
     }
@@ -188,7 +189,7 @@ record AccessFiles(
         return followed;
     }
 
-    private static @Nullable WebhookTokens webhook(ApiServerConfig config, Log log)
+    private static @Nullable WebhookTokens webhook(ApiServerConfig config, Metrics metrics, Log log)
             throws IOException {
         ApiServerConfig.TokenWebhook webhook = config.authentication().webhook();
         return webhook == null
@@ -197,7 +198,8 @@ record AccessFiles(
                         new KubeconfigServer(
                                 KubeConfig.load(webhook.kubeconfig(), log),
                                 WEBHOOK_TIMEOUT,
-                                WEBHOOK_BACKOFF),
+                                WEBHOOK_BACKOFF,
+                                metrics),
                         webhook.version(),
                         config.tokens().audiences(),
                         webhook.ttl());

@@ -133,6 +133,7 @@ interface AccessModule {
             Provider<NodeAuthorizer> node,
             Provider<RbacAuthorizer> rbac,
             Closer closer,
+            Metrics metrics,
             Log log) {
         Map<String, Authorizer> lasting = new HashMap<>();
         for (String type : files.authorizers().get().lastingTypes()) {
@@ -148,7 +149,8 @@ interface AccessModule {
                     });
         }
         return closer.add(
-                FilesModule.read(() -> new OrderedAuthorizer(files.authorizers(), lasting, log)),
+                FilesModule.read(
+                        () -> new OrderedAuthorizer(files.authorizers(), lasting, metrics, log)),
                 OrderedAuthorizer::close);
     }
 

@@ -29,6 +29,7 @@ import io.jarnetes.apiserver.server.registry.managedfields.Overlay;
 import io.jarnetes.apiserver.server.reviews.HookClients;
 import io.jarnetes.apiserver.server.reviews.ServiceRoutes;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.util.HashSet;
@@ -92,8 +93,9 @@ interface AdmissionModule {
             Authorizer authorizer,
             ServedResources served,
             RegistryNamespaces namespaces,
+            Metrics metrics,
             Log log) {
-        return new OptionalPlugins(listers, authorizer, served, namespaces, log);
+        return new OptionalPlugins(listers, authorizer, served, namespaces, metrics, log);
     }
 
     @Provides

@@ -8,6 +8,7 @@ import io.jarnetes.apiserver.schema.codec.DecodeException;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.schema.defaults.Defaulting;
+import io.jarnetes.apiserver.server.audit.AuditMetrics;
 import io.jarnetes.apiserver.server.audit.AuditPolicy;
 import io.jarnetes.apiserver.server.audit.AuditPolicyFile;
 import io.jarnetes.apiserver.server.audit.AuditSink;
@@ -21,6 +22,7 @@ import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.webhook.KubeconfigServer;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.log.RotatedFile;
+import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -46,6 +48,8 @@ final class AuditSetup {
     private final ApiServerConfig.Audit config;
     private final Bodies bodies;
     private final Clock clock;
+    private final Metrics all;
+    private final AuditMetrics metrics;
     private final Log log;
 
     @Inject
@@ -54,11 +58,14 @@ final class AuditSetup {
             ResourceTable table,
             TreeCodec codec,
             Defaulting defaults,
+            Metrics metrics,
             Clock clock,
             Log log) {
         this.config = config.audit();
         this.bodies = new Bodies(table, codec, defaults);
         this.clock = clock;
+        this.all = metrics;
+        this.metrics = new AuditMetrics(metrics, log);
         this.log = log;
     }
 
@@ -77,7 +84,8 @@ final class AuditSetup {
         AuditPolicy policy = AuditPolicyFile.read(policyFile, log);
         List<AuditSink> sinks = new ArrayList<>();
         if (!config.log().isEmpty()) {
-            sinks.add(delivered(config.toLog(), new LogSink(file(), config.legacy(), log), log));
+            sinks.add(
+                    delivered(config.toLog(), new LogSink(file(), config.legacy(), metrics, log)));
         }
         Path webhook = config.webhook();
         if (webhook != null) {
@@ -85,13 +93,14 @@ final class AuditSetup {
                     new KubeconfigServer(
                             KubeConfig.load(webhook, log),
                             WEBHOOK_TIMEOUT,
-                            config.webhookBackoff());
-            sinks.add(delivered(config.toWebhook(), new WebhookSink(server, log), log));
+                            config.webhookBackoff(),
+                            all);
+            sinks.add(delivered(config.toWebhook(), new WebhookSink(server, metrics)));
         }
         if (sinks.isEmpty()) {
             return null;
         }
-        return new Auditor(policy, AuditSink.all(sinks), bodies, clock);
+        return new Auditor(policy, AuditSink.all(sinks), bodies, metrics, clock);
     }
 
     private static void idle(boolean absent, String backend, Log log) {
@@ -115,16 +124,16 @@ final class AuditSetup {
         };
     }
 
-    private static AuditSink delivered(
-            ApiServerConfig.AuditDelivery delivery, AuditSink target, Log log) {
+    private AuditSink delivered(ApiServerConfig.AuditDelivery delivery, AuditSink target) {
         AuditSink sink =
                 switch (delivery.mode()) {
-                    case "batch" -> new BufferedSink(target, delivery.batches(), log);
+                    case "batch" -> new BufferedSink(target, delivery.batches(), metrics, log);
                     case "blocking" -> AuditSink.forgiving(target);
                     default -> target;
                 };
         return delivery.truncated()
-                ? new TruncatingSink(sink, delivery.maxEventBytes(), delivery.maxBatchBytes(), log)
+                ? new TruncatingSink(
+                        sink, delivery.maxEventBytes(), delivery.maxBatchBytes(), metrics)
                 : sink;
     }
 

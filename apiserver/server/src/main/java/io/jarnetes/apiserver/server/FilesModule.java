@@ -3,14 +3,19 @@ package io.jarnetes.apiserver.server;
 import dagger.Module;
 import dagger.Provides;
 import io.jarnetes.apiserver.server.authentication.serviceaccounts.ServiceAccountKeys;
+import io.jarnetes.apiserver.server.bootstrap.Identity;
 import io.jarnetes.apiserver.server.http.Auditor;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.storage.encryption.Encryption;
+import io.jarnetes.apiserver.server.storage.encryption.ReloadMetrics;
+import io.jarnetes.base.GoPlatform;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import org.jspecify.annotations.Nullable;
 
 /** Everything that is read from files. */
@@ -32,8 +37,9 @@ interface FilesModule {
 
     @Provides
     @Singleton
-    static AccessFiles accessFiles(ApiServerConfig config, Closer closer, Log log) {
-        return closer.add(read(() -> AccessFiles.read(config, log)), AccessFiles::close);
+    static AccessFiles accessFiles(
+            ApiServerConfig config, Closer closer, Metrics metrics, Log log) {
+        return closer.add(read(() -> AccessFiles.read(config, metrics, log)), AccessFiles::close);
     }
 
     /** The keys that verify service accounts' tokens. */
@@ -45,9 +51,14 @@ interface FilesModule {
     /** The storage closes it. */
     @Provides
     @Singleton
-    static Encryption encryption(ApiServerConfig config) {
+    static Encryption encryption(ApiServerConfig config, Metrics metrics, Clock clock) {
         Path file = config.etcd().encryptionConfig();
-        return file == null ? Encryption.none() : read(() -> Encryption.read(file));
+        if (file == null) {
+            return Encryption.none();
+        }
+        Encryption encryption = read(() -> Encryption.read(file));
+        encryption.measure(new ReloadMetrics(metrics, Identity.name(GoPlatform.hostName()), clock));
+        return encryption;
     }
 
     /** Null where nothing is to be recorded. */

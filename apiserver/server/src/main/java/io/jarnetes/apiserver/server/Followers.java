@@ -10,6 +10,7 @@ import io.jarnetes.apiserver.server.informers.Informer;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class Followers implements AutoCloseable {
 
     private final Registry registry;
+    private final Metrics metrics;
     private final Supervisor supervisor;
     private final Log log;
     private final List<Follower> followers = new ArrayList<>();
@@ -39,9 +41,11 @@ final class Followers implements AutoCloseable {
             Webhooks webhooks,
             Policies policies,
             @Nullable FlowControl flows,
+            Metrics metrics,
             Supervisor supervisor,
             Log log) {
         this.registry = registry;
+        this.metrics = metrics;
         this.supervisor = supervisor;
         this.log = log;
         if (files.authorizes("Node")) {
@@ -79,6 +83,7 @@ final class Followers implements AutoCloseable {
                     Informer.start(
                             registry.store(each.group(), each.resource()),
                             each.sink(),
+                            metrics,
                             supervisor,
                             log));
         }

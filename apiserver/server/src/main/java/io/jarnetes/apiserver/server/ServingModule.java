@@ -27,6 +27,7 @@ import io.jarnetes.apiserver.server.printers.Tables;
 import io.jarnetes.apiserver.server.routes.NonResourcePaths;
 import io.jarnetes.apiserver.server.routes.PublicAddress;
 import io.jarnetes.base.GoPlatform;
+import io.jarnetes.base.KubernetesBuild;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.metrics.Metrics;
@@ -158,6 +159,7 @@ interface ServingModule {
     static Metrics metrics() {
         Metrics metrics = new Metrics();
         ProcessMetrics.register(metrics);
+        KubernetesBuild.register(metrics);
         return metrics;
     }
 

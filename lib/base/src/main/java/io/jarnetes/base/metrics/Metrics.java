@@ -11,7 +11,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.DoubleAdder;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.DoubleSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * A registry of metrics and its text form (Prometheus exposition format 0.0.4).
@@ -139,6 +141,12 @@ public final class Metrics {
         /** Forgets a series. */
         public void remove(String... values) {
             series.remove(List.of(values));
+        }
+
+        /** Forgets the series that match; the test is given the value of a label by its name. */
+        public void removeIf(Predicate<UnaryOperator<String>> gone) {
+            series.keySet()
+                    .removeIf(values -> gone.test(label -> values.get(labels.indexOf(label))));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.jarnetes.kubeclient.component;
 
 import io.jarnetes.base.Invocation;
+import io.jarnetes.base.KubernetesBuild;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.FlagUsage;
 import io.jarnetes.base.flags.Flags;
@@ -38,7 +39,7 @@ public final class ComponentFlags {
      * The upstream version that all programs report and behave like, as {@code --version} prints
      * it.
      */
-    public static final String VERSION = "v1.36.2";
+    public static final String VERSION = KubernetesBuild.VERSION;
 
     private static final int COLUMNS = 100;
 

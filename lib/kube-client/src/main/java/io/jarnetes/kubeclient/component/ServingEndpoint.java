@@ -1,5 +1,6 @@
 package io.jarnetes.kubeclient.component;
 
+import io.jarnetes.base.KubernetesBuild;
 import io.jarnetes.base.UrgentExecutor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.metrics.Metrics;
@@ -29,7 +30,7 @@ public final class ServingEndpoint implements AutoCloseable {
     private final WebServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final UrgentExecutor urgent = new UrgentExecutor("health-endpoint", threads);
-    private final Metrics metrics = new Metrics();
+    private final Metrics metrics;
     private final Delegation delegation;
     private final DelegatedAuth auth;
     private final BooleanSupplier healthy;
@@ -39,12 +40,15 @@ public final class ServingEndpoint implements AutoCloseable {
             SelfSigner signer,
             ApiClient client,
             BooleanSupplier healthy,
+            Metrics metrics,
             Log log)
             throws IOException {
+        this.metrics = metrics;
         this.delegation = config.delegation();
         this.auth = new DelegatedAuth(delegation, client);
         this.healthy = healthy;
         ProcessMetrics.register(metrics);
+        KubernetesBuild.register(metrics);
         InetSocketAddress address = new InetSocketAddress(config.address(), config.port());
         try {
             this.server =
@@ -73,9 +77,11 @@ public final class ServingEndpoint implements AutoCloseable {
             SelfSigner signer,
             ApiClient client,
             BooleanSupplier healthy,
+            Metrics metrics,
             Log log)
             throws IOException {
-        ServingEndpoint endpoint = new ServingEndpoint(config, signer, client, healthy, log);
+        ServingEndpoint endpoint =
+                new ServingEndpoint(config, signer, client, healthy, metrics, log);
         log.info("Serving securely on " + config.address() + ":" + endpoint.port());
         return endpoint;
     }

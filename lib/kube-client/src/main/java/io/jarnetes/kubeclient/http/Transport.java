@@ -95,6 +95,11 @@ public final class Transport implements AutoCloseable {
         this.dialer = new ChannelDialer(loop, connectLimit);
     }
 
+    /** The server's host and port, as its URL has them. */
+    public String authority() {
+        return authority;
+    }
+
     /** Sends a request and returns the whole response. Cancelling the future ends the request. */
     public CompletableFuture<ClientResponse> send(ClientRequest request) {
         CompletableFuture<ClientResponse> future = new CompletableFuture<>();

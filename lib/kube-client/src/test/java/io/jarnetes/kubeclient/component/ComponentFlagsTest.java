@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.TestCertificate;
@@ -106,6 +107,7 @@ class ComponentFlagsTest {
                                     TestCertificate::entry,
                                     unused,
                                     () -> true,
+                                    new Metrics(),
                                     Log.none());
                     ApiClient client = client(endpoint.port())) {
                 assertThat(client.text("/livez")).isEqualTo("ok");

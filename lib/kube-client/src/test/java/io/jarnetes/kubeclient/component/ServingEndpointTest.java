@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
@@ -40,6 +41,7 @@ class ServingEndpointTest {
                                 TestCertificate::entry,
                                 nobody,
                                 healthy::get,
+                                new Metrics(),
                                 Log.none());
                 ApiClient client =
                         ApiClient.connect(
@@ -74,6 +76,7 @@ class ServingEndpointTest {
                                 TestCertificate::entry,
                                 nobody,
                                 () -> true,
+                                new Metrics(),
                                 Log.none())) {
             assertThat(spoken(endpoint.port(), "TLSv1.3", "TLSv1.2")).isEqualTo("TLSv1.3");
             assertThatThrownBy(() -> spoken(endpoint.port(), "TLSv1.2"))

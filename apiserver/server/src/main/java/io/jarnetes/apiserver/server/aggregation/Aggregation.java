@@ -12,6 +12,7 @@ import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.reviews.ServiceRoutes;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.client.RemoteServer;
 import jakarta.inject.Inject;
@@ -41,6 +42,7 @@ public final class Aggregation implements Informer.Sink, AutoCloseable {
     private final ServiceRoutes routes;
 
     private final AvailabilityChecks checks;
+    private final AvailabilityMetrics metrics;
     private final Map<String, RemoteApi> byName = new HashMap<>();
     private volatile Map<GroupVersion, RemoteApi> apis = Map.of();
 
@@ -50,11 +52,13 @@ public final class Aggregation implements Informer.Sink, AutoCloseable {
             Listers listers,
             FrontProxy proxy,
             ServiceRoutes routes,
+            Metrics metrics,
             InstantSource clock,
             Supervisor supervisor,
             Log log) {
         this.proxy = proxy;
         this.routes = routes;
+        this.metrics = new AvailabilityMetrics(metrics);
 
         this.checks = new AvailabilityChecks(registry, listers, () -> apis, clock, supervisor, log);
     }
@@ -144,6 +148,7 @@ public final class Aggregation implements Informer.Sink, AutoCloseable {
         List.copyOf(byName.keySet()).stream()
                 .filter(name -> !objects.containsKey(name))
                 .forEach(this::drop);
+        metrics.removeIf(name -> !objects.containsKey(name));
         objects.forEach(this::set);
         publish();
     }
@@ -157,6 +162,7 @@ public final class Aggregation implements Informer.Sink, AutoCloseable {
     @Override
     public void remove(String key) {
         drop(key);
+        metrics.removeIf(key::equals);
         publish();
     }
 
@@ -168,6 +174,7 @@ public final class Aggregation implements Informer.Sink, AutoCloseable {
     }
 
     private void set(String name, ObjectNode service) {
+        metrics.put(name, service);
         JsonNode spec = service.path("spec");
         RemoteApi present = byName.get(name);
         if (present != null && present.spec().equals(spec)) {

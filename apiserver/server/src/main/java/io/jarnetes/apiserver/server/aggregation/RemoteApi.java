@@ -29,12 +29,16 @@ record RemoteApi(
                 Trees.text(service, "spec", "group"), Trees.text(service, "spec", "version"));
     }
 
+    /** The condition Available of an APIService; empty if it has none. */
+    static JsonNode availability(ObjectNode service) {
+        return Trees.items(service, "status", "conditions").stream()
+                .filter(each -> Trees.text(each, "type").equals("Available"))
+                .findFirst()
+                .orElse(Trees.object());
+    }
+
     static RemoteApi of(ObjectNode service, RemoteServer server) {
-        JsonNode condition =
-                Trees.items(service, "status", "conditions").stream()
-                        .filter(each -> Trees.text(each, "type").equals("Available"))
-                        .findFirst()
-                        .orElse(Trees.object());
+        JsonNode condition = availability(service);
         return new RemoteApi(
                 Trees.name(service),
                 version(service),

@@ -26,6 +26,7 @@ public final class BufferedSink implements AuditSink {
     private final BlockingQueue<AuditEvent> queue;
     private final ExecutorService writers;
     private final Thread collector;
+    private final AuditMetrics metrics;
     private final Log log;
     private volatile boolean closed;
 
@@ -38,9 +39,10 @@ public final class BufferedSink implements AuditSink {
     public record Settings(
             int bufferSize, int maxBatch, Duration maxWait, double batchesPerSecond, int burst) {}
 
-    public BufferedSink(AuditSink sink, Settings settings, Log log) {
+    public BufferedSink(AuditSink sink, Settings settings, AuditMetrics metrics, Log log) {
         this.sink = sink;
         this.settings = settings;
+        this.metrics = metrics;
         this.log = log;
         this.queue = new ArrayBlockingQueue<>(settings.bufferSize);
         this.writers = Executors.newVirtualThreadPerTaskExecutor();
@@ -54,12 +56,7 @@ public final class BufferedSink implements AuditSink {
             kept++;
         }
         if (kept < events.size()) {
-            log.error(
-                    "Error in audit plugin 'buffered' affecting "
-                            + (events.size() - kept)
-                            + " audit events",
-                    "err",
-                    "audit buffer queue blocked");
+            metrics.lost("buffered", events.size() - kept, "audit buffer queue blocked");
         }
         return true;
     }

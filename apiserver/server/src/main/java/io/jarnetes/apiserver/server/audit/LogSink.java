@@ -11,15 +11,17 @@ public final class LogSink implements AuditSink {
 
     private final OutputStream out;
     private final boolean legacy;
+    private final AuditMetrics metrics;
     private final Log log;
 
     /**
      * @param out not buffered, and safe for several threads; every line is one write
      * @param legacy whether lines are {@code --audit-log-format=legacy} instead of JSON
      */
-    public LogSink(OutputStream out, boolean legacy, Log log) {
+    public LogSink(OutputStream out, boolean legacy, AuditMetrics metrics, Log log) {
         this.out = out;
         this.legacy = legacy;
+        this.metrics = metrics;
         this.log = log;
     }
 
@@ -36,12 +38,7 @@ public final class LogSink implements AuditSink {
             }
             return true;
         } catch (IOException e) {
-            log.error(
-                    "Error in audit plugin 'log' affecting "
-                            + (events.size() - written)
-                            + " audit events",
-                    "err",
-                    e);
+            metrics.lost("log", events.size() - written, e);
             return false;
         }
     }

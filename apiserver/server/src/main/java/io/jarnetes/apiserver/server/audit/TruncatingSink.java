@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.audit;
 
-import io.jarnetes.base.log.Log;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,13 +12,14 @@ public final class TruncatingSink implements AuditSink {
     private final AuditSink sink;
     private final long maxEventBytes;
     private final long maxBatchBytes;
-    private final Log log;
+    private final AuditMetrics metrics;
 
-    public TruncatingSink(AuditSink sink, long maxEventBytes, long maxBatchBytes, Log log) {
+    public TruncatingSink(
+            AuditSink sink, long maxEventBytes, long maxBatchBytes, AuditMetrics metrics) {
         this.sink = sink;
         this.maxEventBytes = maxEventBytes;
         this.maxBatchBytes = maxBatchBytes;
-        this.log = log;
+        this.metrics = metrics;
     }
 
     @Override
@@ -50,10 +50,7 @@ public final class TruncatingSink implements AuditSink {
             kept &= sink.write(batch);
         }
         if (lost > 0) {
-            log.error(
-                    "Error in audit plugin 'truncate' affecting " + lost + " audit events",
-                    "err",
-                    "event is too large even after truncating");
+            metrics.lost("truncate", lost, "event is too large even after truncating");
         }
         return kept;
     }

@@ -1,7 +1,6 @@
 package io.jarnetes.apiserver.server.audit;
 
 import io.jarnetes.apiserver.server.webhook.KubeconfigServer;
-import io.jarnetes.base.log.Log;
 import io.jarnetes.kubemodel.Trees;
 import java.io.IOException;
 import java.util.List;
@@ -12,11 +11,11 @@ import tools.jackson.databind.node.ObjectNode;
 public final class WebhookSink implements AuditSink {
 
     private final KubeconfigServer server;
-    private final Log log;
+    private final AuditMetrics metrics;
 
-    public WebhookSink(KubeconfigServer server, Log log) {
+    public WebhookSink(KubeconfigServer server, AuditMetrics metrics) {
         this.server = server;
-        this.log = log;
+        this.metrics = metrics;
     }
 
     @Override
@@ -41,10 +40,7 @@ public final class WebhookSink implements AuditSink {
             server.post(list);
             return true;
         } catch (IOException e) {
-            log.error(
-                    "Error in audit plugin 'webhook' affecting " + events.size() + " audit events",
-                    "err",
-                    String.valueOf(e.getMessage()));
+            metrics.lost("webhook", events.size(), String.valueOf(e.getMessage()));
             return false;
         }
     }

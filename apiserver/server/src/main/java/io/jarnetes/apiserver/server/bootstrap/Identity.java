@@ -11,7 +11,7 @@ import java.util.Locale;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Tells this apiserver from others: the name and Lease that upstream derives from the host. */
-final class Identity {
+public final class Identity {
 
     static final int LEASE_SECONDS = 3600;
 
@@ -27,7 +27,7 @@ final class Identity {
      * {@code apiserver-} and 26 characters: base32 of the first half of the SHA-256 of host name
      * and component, each preceded by its length.
      */
-    static String name(String host) {
+    public static String name(String host) {
         byte[] hostBytes = host.getBytes(StandardCharsets.UTF_8);
         byte[] component = "kube-apiserver".getBytes(StandardCharsets.UTF_8);
         ByteBuffer buffer = ByteBuffer.allocate(4 + hostBytes.length + component.length);

@@ -31,6 +31,7 @@ import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -65,6 +66,7 @@ public final class CustomResources implements ServedResources, AutoCloseable {
     private final ManagedKinds managed;
     private final InstanceCleanup cleanup;
     private final DefinitionController controller;
+    private final Metrics metrics;
     private final Supervisor supervisor;
     private final Log log;
     private volatile ServedKinds served;
@@ -86,6 +88,7 @@ public final class CustomResources implements ServedResources, AutoCloseable {
             Storage storage,
             Registry registry,
             Environment environment,
+            Metrics metrics,
             Supervisor supervisor,
             HookClients hooks,
             Log log) {
@@ -94,6 +97,7 @@ public final class CustomResources implements ServedResources, AutoCloseable {
         this.storage = storage;
         this.registry = registry;
         this.environment = environment;
+        this.metrics = metrics;
         this.supervisor = supervisor;
         this.log = log;
         this.served = new ServedKinds(builtIn, Map.of(), Map.of());
@@ -134,8 +138,13 @@ public final class CustomResources implements ServedResources, AutoCloseable {
         if (informer != null || synced.isDone()) {
             return;
         }
-        informer = Informer.start(definitions(), controller, supervisor, log);
+        informer = Informer.start(definitions(), controller, metrics, supervisor, log);
         informer.synced().thenRun(() -> synced.complete(null));
+    }
+
+    @Override
+    public ResourceTable known() {
+        return served.table();
     }
 
     @Override

@@ -95,7 +95,11 @@ final class AuditTrail {
 
     /** False if the request must not go on, because its event can't be recorded. */
     boolean received() {
-        return write("RequestReceived", null, false);
+        boolean kept = write("RequestReceived", null, false);
+        if (!kept) {
+            auditor.metrics().rejected();
+        }
+        return kept;
     }
 
     /** Records that the response to a long-running request has begun. */

@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.http;
 
 import io.jarnetes.apiserver.server.audit.AuditEvent;
+import io.jarnetes.apiserver.server.audit.AuditMetrics;
 import io.jarnetes.apiserver.server.audit.AuditPolicy;
 import io.jarnetes.apiserver.server.audit.AuditSink;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
@@ -19,6 +20,7 @@ public final class Auditor implements AutoCloseable {
     private final AuditPolicy policy;
     private final AuditSink out;
     private final Bodies bodies;
+    private final AuditMetrics metrics;
     private final Clock clock;
 
     /** Decodes the bodies of requests and responses. */
@@ -31,10 +33,12 @@ public final class Auditor implements AutoCloseable {
         @Nullable JsonNode response(String contentType, byte[] body);
     }
 
-    public Auditor(AuditPolicy policy, AuditSink out, Bodies bodies, Clock clock) {
+    public Auditor(
+            AuditPolicy policy, AuditSink out, Bodies bodies, AuditMetrics metrics, Clock clock) {
         this.policy = policy;
         this.out = out;
         this.bodies = bodies;
+        this.metrics = metrics;
         this.clock = clock;
     }
 
@@ -45,6 +49,7 @@ public final class Auditor implements AutoCloseable {
      */
     @Nullable AuditTrail begin(ServerExchange exchange, Attributes asked, @Nullable UserInfo user) {
         AuditPolicy.Verdict verdict = policy.judge(user, asked);
+        metrics.judged(verdict.level());
         return verdict.level() == AuditPolicy.Level.NONE
                 ? null
                 : new AuditTrail(this, exchange, asked, user, verdict);
@@ -58,6 +63,10 @@ public final class Auditor implements AutoCloseable {
         }
     }
 
+    AuditMetrics metrics() {
+        return metrics;
+    }
+
     Bodies bodies() {
         return bodies;
     }
@@ -68,6 +77,7 @@ public final class Auditor implements AutoCloseable {
 
     /** False if the event is lost and the request must not go on without it. */
     boolean write(ObjectNode event) {
+        metrics.generated();
         return out.write(List.of(new AuditEvent(event, GoJson::line)));
     }
 

@@ -23,6 +23,7 @@ import io.jarnetes.apiserver.server.http.answers.PathMux;
 import io.jarnetes.apiserver.server.http.answers.StatusEncoder;
 import io.jarnetes.apiserver.server.regexp.GoRegexp;
 import io.jarnetes.apiserver.server.trace.RequestTrace;
+import io.jarnetes.apiserver.server.trace.WaitTime;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.base.probe.Tap;
@@ -53,7 +54,8 @@ public final class RequestFilters implements Application {
     private final ApiHandler resources;
     private final PathMux paths;
     private final InflightLimiter limiter;
-    private final RequestMetrics metrics;
+    private final AccessMetrics access;
+    private final RequestMetrics requests;
     private final @Nullable FlowControl flows;
     private final ToIntFunction<Attributes> objects;
     private final FailedRequests failures;
@@ -103,6 +105,7 @@ public final class RequestFilters implements Application {
             Deadlines deadlines,
             @Nullable Auditor auditor,
             Metrics metrics,
+            RequestMetrics requests,
             Clock clock,
             Tap tap,
             Log log) {
@@ -119,7 +122,8 @@ public final class RequestFilters implements Application {
                         ? new InflightLimiter(
                                 settings.maxInFlight(), settings.maxMutatingInFlight())
                         : new InflightLimiter(0, 0);
-        this.metrics = new RequestMetrics(metrics, limiter);
+        this.access = new AccessMetrics(metrics, limiter);
+        this.requests = requests;
         this.settings = settings;
         this.deadlines = deadlines;
         this.auditor = auditor;
@@ -152,8 +156,9 @@ public final class RequestFilters implements Application {
                             + exchange.uri());
             return;
         }
+        WaitTime waited = new WaitTime();
         try {
-            withDeadline(exchange, info, query, start);
+            waited.run(() -> withDeadline(exchange, info, query, start));
         } catch (ApiException refused) {
             exchange.refusal(refused.status());
             if (auditor != null && exchange.trail() == null) {
@@ -172,9 +177,12 @@ public final class RequestFilters implements Application {
         if (trail != null) {
             trail.complete();
         }
-        // Otherwise anybody could create series without end, by inventing resources.
+        if (exchange.timedOut()) {
+            requests.timedOut(exchange, info);
+        }
         if (exchange.routed()) {
-            metrics.served(info, query, exchange.status(), start);
+            long nanos = System.nanoTime() - start;
+            requests.served(exchange, info, query.containsKey("dryRun"), nanos, waited.nanos());
         }
     }
 
@@ -268,9 +276,18 @@ public final class RequestFilters implements Application {
             }
             withInFlightLimit(exchange, info, query, asked);
         } catch (TooManyRequestsException e) {
-            metrics.rejected(!asked.readOnly());
-            Answers.tooManyRequests(exchange);
+            drop(exchange, info, query, asked);
         }
+    }
+
+    private void drop(
+            ServerExchange exchange,
+            RequestInfo info,
+            Map<String, List<String>> query,
+            Attributes asked) {
+        access.rejected(!asked.readOnly());
+        requests.dropped(exchange, info, query.containsKey("dryRun"));
+        Answers.tooManyRequests(exchange);
     }
 
     /**
@@ -286,12 +303,11 @@ public final class RequestFilters implements Application {
         exchange.preset("X-Kubernetes-Pf-Flowschema-Uid", flow.schemaUid());
         exchange.preset("X-Kubernetes-Pf-Prioritylevel-Uid", flow.levelUid());
         boolean all = asked.verb().equals("list") || query.containsKey("sendInitialEvents");
-        return flows.enter(
-                flow,
-                asked,
-                all ? objects.applyAsInt(asked) : 1,
-                exchange::closed,
-                exchange::onClose);
+        int size = all ? objects.applyAsInt(asked) : 1;
+        long start = System.nanoTime();
+        Seat seat = flows.enter(flow, asked, size, exchange::closed, exchange::onClose);
+        WaitTime.waitedSince(start);
+        return seat;
     }
 
     private void withInFlightLimit(
@@ -302,8 +318,7 @@ public final class RequestFilters implements Application {
             throws Exception {
         boolean counted = !exchange.longRunning() && !asked.user().inGroup(UserInfo.GROUP_MASTERS);
         if (counted && !limiter.enter(info.verb())) {
-            metrics.rejected(!asked.readOnly());
-            Answers.tooManyRequests(exchange);
+            drop(exchange, info, query, asked);
             return;
         }
         try {
@@ -323,7 +338,7 @@ public final class RequestFilters implements Application {
             throws Exception {
         Decision decision = authorizer.authorize(asked);
         if (decision.failed()) {
-            metrics.authorized("error");
+            access.authorized("error");
             exchange.annotate("authorization.k8s.io/reason", "internal error");
             Answers.internalError(exchange, exchange.uri(), decision.error());
             return;
@@ -360,15 +375,16 @@ public final class RequestFilters implements Application {
                         exchange.connection().clientCertificates(),
                         List.of(),
                         path);
+        access.presented(request.clientCertificates());
         try {
             Authentication found = authenticator.authenticate(request).orElse(null);
             if (found != null) {
-                metrics.authenticated("success");
+                access.authenticated("success");
                 return found.user();
             }
-            metrics.authenticated("failure");
+            access.authenticated("failure");
         } catch (AuthenticationException e) {
-            metrics.authenticated("error");
+            access.authenticated("error");
             log.error("Unable to authenticate the request", "err", e.getMessage());
         }
         throw ApiException.unauthorized();
@@ -379,10 +395,10 @@ public final class RequestFilters implements Application {
             trail.decided(decision.allowed(), decision.reason());
         }
         if (decision.allowed()) {
-            metrics.authorized("allowed");
+            access.authorized("allowed");
             return;
         }
-        metrics.authorized(decision.verdict() == Decision.Verdict.DENY ? "denied" : "no-opinion");
+        access.authorized(decision.verdict() == Decision.Verdict.DENY ? "denied" : "no-opinion");
         throw Forbidden.exception(asked, decision.reason());
     }
 

@@ -10,6 +10,8 @@ import io.jarnetes.apiserver.server.storage.WatchEvent;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
+import io.jarnetes.base.metrics.QueueMetrics;
 import io.jarnetes.kubemodel.Trees;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -31,6 +33,7 @@ public final class Informer implements AutoCloseable {
 
     private final Store store;
     private final Sink sink;
+    private final QueueMetrics queue;
     private final Log log;
     private final CompletableFuture<Void> synced = new CompletableFuture<>();
     private final Thread thread;
@@ -64,9 +67,10 @@ public final class Informer implements AutoCloseable {
         default void caughtUp() {}
     }
 
-    private Informer(Store store, Sink sink, Supervisor supervisor, Log log) {
+    private Informer(Store store, Sink sink, Metrics metrics, Supervisor supervisor, Log log) {
         this.store = store;
         this.sink = sink;
+        this.queue = new QueueMetrics(metrics, store.resource().toString());
         this.log = log;
         this.thread =
                 Thread.ofVirtual()
@@ -75,11 +79,13 @@ public final class Informer implements AutoCloseable {
     }
 
     /**
+     * @param metrics report the changes that wait for the sink as a work queue
      * @param supervisor stops the server if the informer fails, because decisions that rely on it
      *     would be wrong from then on
      */
-    public static Informer start(Store store, Sink sink, Supervisor supervisor, Log log) {
-        Informer informer = new Informer(store, sink, supervisor, log);
+    public static Informer start(
+            Store store, Sink sink, Metrics metrics, Supervisor supervisor, Log log) {
+        Informer informer = new Informer(store, sink, metrics, supervisor, log);
         informer.thread.start();
         return informer;
     }
@@ -93,6 +99,7 @@ public final class Informer implements AutoCloseable {
         while (!closed) {
             try (ObjectWatch watch = open()) {
                 stream = watch;
+                watch.measure(queue);
                 read(watch);
             } catch (InterruptedException e) {
                 return;

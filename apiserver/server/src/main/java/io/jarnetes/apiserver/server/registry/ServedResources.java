@@ -19,4 +19,11 @@ public interface ServedResources {
     default ResourceTable including(GroupVersion version, String resource) {
         return all();
     }
+
+    /**
+     * Those that are known now. It never waits, so it may lack custom ones just after the start.
+     */
+    default ResourceTable known() {
+        return all();
+    }
 }

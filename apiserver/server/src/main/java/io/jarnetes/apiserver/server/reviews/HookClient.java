@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.RawTree;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.webhook.ServerErrors;
+import io.jarnetes.base.metrics.RestClientMetrics;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.client.RemoteRequest;
 import io.jarnetes.net.client.RemoteResponse;
@@ -15,6 +16,7 @@ import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
@@ -40,16 +42,24 @@ public final class HookClient {
     private final String path;
     private final TreeCodec codec;
     private final Login login;
+    private final RestClientMetrics metrics;
 
     /**
      * @param origin scheme, host and port, as messages name them
      */
-    HookClient(RemoteServer server, String origin, String path, Login login, TreeCodec codec) {
+    HookClient(
+            RemoteServer server,
+            String origin,
+            String path,
+            Login login,
+            TreeCodec codec,
+            RestClientMetrics metrics) {
         this.server = server;
         this.origin = origin;
         this.path = path;
         this.codec = codec;
         this.login = login;
+        this.metrics = metrics;
     }
 
     private List<Map.Entry<String, String>> headers() throws IOException {
@@ -71,9 +81,12 @@ public final class HookClient {
     public ObjectNode ask(GroupVersionKind kind, byte[] review, Duration time)
             throws HookException {
         String target = path + "?timeout=" + time.toSeconds() + "s";
+        long start = System.nanoTime();
+        int code = RestClientMetrics.NO_RESPONSE;
         try (RemoteResponse answer =
                 server.send(new RemoteRequest("POST", target, headers(), review, true), time)) {
-            login.answered(answer.status());
+            code = answer.status();
+            login.answered(code);
             byte[] body =
                     answer.read(
                             (int)
@@ -84,6 +97,8 @@ public final class HookClient {
         } catch (IOException e) {
             throw new HookException(
                     "Post " + GoQuote.of(origin + target) + ": " + e.getMessage(), e);
+        } finally {
+            metrics.ended("POST", code, start);
         }
     }
 
@@ -151,6 +166,13 @@ public final class HookClient {
             }
         }
         return ServerErrors.text(code, text);
+    }
+
+    /** Removes the metrics of its server, unless one of the other clients calls that too. */
+    void forget(Collection<HookClient> others) {
+        if (others.stream().noneMatch(other -> other.origin.equals(origin))) {
+            metrics.forget();
+        }
     }
 
     void close() {

@@ -2,6 +2,8 @@ package io.jarnetes.apiserver.server.reviews;
 
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
+import io.jarnetes.base.metrics.Metrics;
+import io.jarnetes.base.metrics.RestClientMetrics;
 import io.jarnetes.base.tls.SocketTls;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.Urls;
@@ -28,23 +30,26 @@ public final class HookClients implements AutoCloseable {
     private final Schema schema;
     private final HookCredentials credentials;
     private final ServiceRoutes routes;
+    private final Metrics metrics;
     private final Map<String, HookClient> clients = new LinkedHashMap<>(16, 0.75f, true);
 
     /** Clients that call webhooks without credentials. */
     @Inject
-    public HookClients(Schema schema, ServiceRoutes routes) {
-        this(schema, HookCredentials.NONE, routes);
+    public HookClients(Schema schema, ServiceRoutes routes, Metrics metrics) {
+        this(schema, HookCredentials.NONE, routes, metrics);
     }
 
-    private HookClients(Schema schema, HookCredentials credentials, ServiceRoutes routes) {
+    private HookClients(
+            Schema schema, HookCredentials credentials, ServiceRoutes routes, Metrics metrics) {
         this.schema = schema;
         this.credentials = credentials;
         this.routes = routes;
+        this.metrics = metrics;
     }
 
     /** Clients that call webhooks with these credentials. */
     public HookClients as(HookCredentials others) {
-        return new HookClients(schema, others, routes);
+        return new HookClients(schema, others, routes, metrics);
     }
 
     /**
@@ -69,6 +74,7 @@ public final class HookClients implements AutoCloseable {
             HookClient oldest = clients.remove(clients.keySet().iterator().next());
             if (oldest != null) {
                 oldest.close();
+                oldest.forget(clients.values());
             }
         }
         return made;
@@ -123,7 +129,8 @@ public final class HookClients implements AutoCloseable {
                 "https://" + authority,
                 clean(path),
                 login,
-                TreeCodec.of(new ReviewTypes(schema)));
+                TreeCodec.of(new ReviewTypes(schema)),
+                new RestClientMetrics(metrics, authority));
     }
 
     /** A path as Go's {@code path.Join} returns it: one slash between parts, none at the end. */

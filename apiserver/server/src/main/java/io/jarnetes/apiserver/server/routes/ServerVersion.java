@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.routes;
 
 import io.jarnetes.base.GoPlatform;
+import io.jarnetes.base.KubernetesBuild;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -8,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ServerVersion {
 
     /** The version of Kubernetes that is served. */
-    public static final String GIT_VERSION = "v1.36.2";
+    public static final String GIT_VERSION = KubernetesBuild.VERSION;
 
     private ServerVersion() {}
 
@@ -16,18 +17,18 @@ public final class ServerVersion {
     static ObjectNode tree() {
         return JsonNodeFactory.instance
                 .objectNode()
-                .put("major", "1")
-                .put("minor", "36")
+                .put("major", KubernetesBuild.MAJOR)
+                .put("minor", KubernetesBuild.MINOR)
                 .put("emulationMajor", "1")
                 .put("emulationMinor", "36")
                 .put("minCompatibilityMajor", "1")
                 .put("minCompatibilityMinor", "35")
                 .put("gitVersion", GIT_VERSION)
                 .put("gitCommit", "")
-                .put("gitTreeState", "clean")
-                .put("buildDate", "2026-01-01T00:00:00Z")
+                .put("gitTreeState", KubernetesBuild.TREE_STATE)
+                .put("buildDate", KubernetesBuild.DATE)
                 .put("goVersion", "")
-                .put("compiler", "javac")
+                .put("compiler", KubernetesBuild.COMPILER)
                 .put("platform", GoPlatform.name());
     }
 }

@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.storage;
 
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.base.metrics.QueueMetrics;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ final class CacheWatcher implements ObjectWatch {
     private final ArrayDeque<WatchEvent> queue = new ArrayDeque<>();
     private final long after;
     private final long maxBytes;
+    private @Nullable WaitingChanges measured;
     private long queuedBytes;
     private Iterator<WatchEvent> initial;
     private WatchEvent.@Nullable Bookmark initialEnd;
@@ -77,6 +79,20 @@ final class CacheWatcher implements ObjectWatch {
         return selection;
     }
 
+    @Override
+    public void measure(QueueMetrics metrics) {
+        lock.lock();
+        try {
+            WaitingChanges changes = new WaitingChanges(metrics);
+            queue.stream()
+                    .filter(WatchEvent.Change.class::isInstance)
+                    .forEach(_ -> changes.added());
+            measured = changes;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Adds a change if the watch wants it. */
     void offer(CacheEvent event) {
         if (event.revision() <= after) {
@@ -101,6 +117,9 @@ final class CacheWatcher implements ObjectWatch {
                 overflow(event.object().revision());
             } else {
                 queue.add(event);
+                if (measured != null) {
+                    measured.added();
+                }
             }
             if (full || queue.size() == 1) {
                 arrived.signal();
@@ -167,6 +186,9 @@ final class CacheWatcher implements ObjectWatch {
                 WatchEvent event = queue.remove();
                 if (event instanceof WatchEvent.Change change) {
                     queuedBytes -= change.bytes();
+                    if (measured != null) {
+                        measured.taken();
+                    }
                 }
                 burst.add(event);
             }

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.storage;
 
+import io.jarnetes.base.metrics.QueueMetrics;
 import java.time.Duration;
 import java.util.List;
 
@@ -18,6 +19,9 @@ public interface ObjectWatch extends AutoCloseable {
      * delivered its initial events yet.
      */
     List<WatchEvent> lastBookmark();
+
+    /** Reports the changes that wait for the reader from now on as the items of a work queue. */
+    default void measure(QueueMetrics metrics) {}
 
     /** Whether no more events will come; those in the queue can still be read. */
     boolean ended();

@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.storage;
 
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
+import io.jarnetes.base.metrics.QueueMetrics;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -103,6 +104,11 @@ final class VersionView {
      */
     ObjectWatch show(ObjectWatch stream, @Nullable Predicate<StoredObject> filter) {
         return new ObjectWatch() {
+            @Override
+            public void measure(QueueMetrics metrics) {
+                stream.measure(metrics);
+            }
+
             @Override
             public List<WatchEvent> next(Duration wait) throws InterruptedException {
                 List<WatchEvent> events = new ArrayList<>();

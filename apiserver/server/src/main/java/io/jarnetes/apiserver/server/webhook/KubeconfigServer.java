@@ -1,6 +1,8 @@
 package io.jarnetes.apiserver.server.webhook;
 
 import io.jarnetes.base.FieldTypes;
+import io.jarnetes.base.metrics.Metrics;
+import io.jarnetes.base.metrics.RestClientMetrics;
 import io.jarnetes.base.tls.SocketTls;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.Urls;
@@ -36,6 +38,7 @@ public final class KubeconfigServer implements AutoCloseable {
     private final Duration timeout;
     private final Duration backoff;
     private final Credentials credentials;
+    private final RestClientMetrics metrics;
 
     /** The response isn't what was expected. */
     private static final class RefusedException extends IOException {
@@ -56,7 +59,7 @@ public final class KubeconfigServer implements AutoCloseable {
      *     grows with each attempt
      * @throws IOException when a file can't be read
      */
-    public KubeconfigServer(KubeConfig config, Duration timeout, Duration backoff)
+    public KubeconfigServer(KubeConfig config, Duration timeout, Duration backoff, Metrics metrics)
             throws IOException {
         URI at = URI.create(config.server());
         URI proxy = config.proxy();
@@ -73,6 +76,7 @@ public final class KubeconfigServer implements AutoCloseable {
         this.url = at.getScheme() + "://" + Urls.authority(at) + target;
         this.timeout = timeout;
         this.backoff = backoff;
+        this.metrics = new RestClientMetrics(metrics, Urls.authority(at));
     }
 
     /**
@@ -132,7 +136,8 @@ public final class KubeconfigServer implements AutoCloseable {
         headers.add(Map.entry("Accept", "application/json, */*"));
         headers.add(Map.entry("Content-Type", "application/json"));
         RemoteRequest request = new RemoteRequest("POST", target, headers, body, true);
-        int status;
+        long start = System.nanoTime();
+        int status = RestClientMetrics.NO_RESPONSE;
         boolean later;
         String text;
         try (RemoteResponse answer = server.send(request, timeout)) {
@@ -142,6 +147,8 @@ public final class KubeconfigServer implements AutoCloseable {
             text = new String(answer.read(MAX_BYTES), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new IOException("Post \"" + url + "\": " + e.getMessage(), e);
+        } finally {
+            metrics.ended("POST", status, start);
         }
         JsonNode tree = tree(text);
         if (status / 100 != 2) {

@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.server.webhook.KubeconfigServer;
 import io.jarnetes.apiserver.server.webhook.LoopbackServer;
 import io.jarnetes.apiserver.server.webhook.LoopbackServer.Answer;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.tests.support.Eventually;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +30,8 @@ class AuditSinksTest {
 
     @TempDir Path dir;
     private final List<List<String>> batches = Collections.synchronizedList(new ArrayList<>());
+    private final Metrics metrics = new Metrics();
+    private final AuditMetrics losses = new AuditMetrics(metrics, Log.none());
     private volatile boolean good = true;
     private final AuditSink memory =
             new AuditSink() {
@@ -61,7 +64,7 @@ class AuditSinksTest {
     void batchesAreWrittenWhenFull() throws Exception {
         BufferedSink.Settings settings =
                 new BufferedSink.Settings(100, 3, Duration.ofHours(1), 0, 0);
-        BufferedSink sink = new BufferedSink(memory, settings, Log.none());
+        BufferedSink sink = new BufferedSink(memory, settings, losses, Log.none());
         for (int i = 0; i < 7; i++) {
             assertThat(sink.write(List.of(id(i)))).isTrue();
         }
@@ -76,7 +79,7 @@ class AuditSinksTest {
     void incompleteBatchesAreWrittenAfterAWhile() throws Exception {
         BufferedSink.Settings settings =
                 new BufferedSink.Settings(100, 3, Duration.ofMillis(1), 1000, 1);
-        try (BufferedSink sink = new BufferedSink(memory, settings, Log.none())) {
+        try (BufferedSink sink = new BufferedSink(memory, settings, losses, Log.none())) {
             sink.write(List.of(id(1)));
             Eventually.until("a batch", () -> batches.contains(List.of("1")));
             sink.write(List.of(id(2)));
@@ -108,7 +111,7 @@ class AuditSinksTest {
                     @Override
                     public void close() {}
                 };
-        TruncatingSink sink = new TruncatingSink(kept, 100, 60, Log.none());
+        TruncatingSink sink = new TruncatingSink(kept, 100, 60, losses);
         String long100 = "x".repeat(100);
         sink.write(
                 List.of(
@@ -117,6 +120,7 @@ class AuditSinksTest {
                         id(3),
                         id(4)));
         assertThat(batches).containsExactly(List.of("1"), List.of("3", "4"));
+        assertThat(metrics.text()).contains("apiserver_audit_error_total{plugin=\"truncate\"} 1\n");
         sink.write(
                 List.of(
                         event(
@@ -136,8 +140,9 @@ class AuditSinksTest {
                                 new KubeconfigServer(
                                         KubeConfig.load(hook.kubeconfig(dir.resolve("hook"))),
                                         Duration.ofSeconds(5),
-                                        Duration.ofMillis(1)),
-                                Log.none())) {
+                                        Duration.ofMillis(1),
+                                        metrics),
+                                losses)) {
             assertThat(sink.write(List.of(event("{\"kind\":\"Event\",\"auditID\":\"1\"}"), id(2))))
                     .isTrue();
             assertThat(hook.asked().getFirst().body())
@@ -154,10 +159,14 @@ class AuditSinksTest {
                                 new KubeconfigServer(
                                         KubeConfig.load(hook.kubeconfig(dir.resolve("hook"))),
                                         Duration.ofSeconds(5),
-                                        Duration.ofMillis(1)),
-                                Log.none())) {
+                                        Duration.ofMillis(1),
+                                        metrics),
+                                losses)) {
             assertThat(sink.write(List.of(id(1)))).isFalse();
             assertThat(hook.asked()).hasSize(5);
+            assertThat(metrics.text())
+                    .contains("apiserver_audit_error_total{plugin=\"webhook\"} 1\n")
+                    .containsPattern("rest_client_requests_total.code=.500.*POST.. 5\n");
         }
     }
 

@@ -8,6 +8,7 @@ import io.jarnetes.apiserver.server.webhook.KubeconfigServer;
 import io.jarnetes.base.FieldTypes;
 import io.jarnetes.base.TimedCache;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.kubeconfig.KubeConfig;
@@ -36,7 +37,8 @@ final class ImagePolicyWebhook implements AdmissionPlugin {
     private final TimedCache<String, JsonNode> answers;
     private final boolean failsOpen;
 
-    ImagePolicyWebhook(byte[] settings, LongSupplier nanos, Log log) throws IOException {
+    ImagePolicyWebhook(byte[] settings, LongSupplier nanos, Metrics metrics, Log log)
+            throws IOException {
         JsonNode tree = UnversionedSettings.read(settings).path(UnversionedSettings.IMAGE_POLICY);
         String kubeconfig = Trees.text(tree, "kubeConfigFile");
         if (kubeconfig.isEmpty()) {
@@ -52,7 +54,9 @@ final class ImagePolicyWebhook implements AdmissionPlugin {
         answers =
                 new TimedCache<>(status -> Trees.flag(status, "allowed") ? allowed : denied, nanos);
         failsOpen = Trees.flag(tree, "defaultAllow");
-        server = new KubeconfigServer(KubeConfig.load(Path.of(kubeconfig), log), TIMEOUT, backoff);
+        server =
+                new KubeconfigServer(
+                        KubeConfig.load(Path.of(kubeconfig), log), TIMEOUT, backoff, metrics);
     }
 
     /** A number of units, where 0 stands for the usual number and -1 for none. */

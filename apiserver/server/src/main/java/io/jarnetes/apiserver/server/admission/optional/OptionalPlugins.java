@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.server.admission.nodes.NodeRestriction;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
 import io.jarnetes.apiserver.server.registry.ServedResources;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -16,6 +17,7 @@ public record OptionalPlugins(
         Authorizer authorizer,
         ServedResources served,
         NamespaceCreator namespaces,
+        Metrics metrics,
         Log log) {
 
     /**
@@ -35,7 +37,7 @@ public record OptionalPlugins(
                     case "EventRateLimit" -> EventRateLimit.read(settings, System::nanoTime);
                     case "ExtendedResourceToleration" -> new ExtendedResourceToleration();
                     case "ImagePolicyWebhook" ->
-                            new ImagePolicyWebhook(settings, System::nanoTime, log);
+                            new ImagePolicyWebhook(settings, System::nanoTime, metrics, log);
                     case "LimitPodHardAntiAffinityTopology" ->
                             new LimitPodHardAntiAffinityTopology();
                     case "NamespaceAutoProvision" ->

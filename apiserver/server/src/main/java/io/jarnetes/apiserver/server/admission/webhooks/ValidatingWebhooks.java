@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.admission.matching.VersionedRequest;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.reviews.HookException;
+import io.jarnetes.apiserver.server.trace.WaitTime;
 import io.jarnetes.base.log.Log;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,6 +79,7 @@ final class ValidatingWebhooks implements AdmissionPlugin {
      * arrive.
      */
     private void askAll(List<Match> matches) {
+        long start = System.nanoTime();
         List<Thread> threads = new ArrayList<>();
         List<CompletableFuture<Void>> answers = new ArrayList<>();
         for (Match match : matches) {
@@ -108,6 +110,7 @@ final class ValidatingWebhooks implements AdmissionPlugin {
             Thread.currentThread().interrupt();
             throw ApiException.timeout("request did not complete within requested timeout", 0);
         } finally {
+            WaitTime.waitedSince(start);
             threads.forEach(Thread::interrupt);
         }
     }

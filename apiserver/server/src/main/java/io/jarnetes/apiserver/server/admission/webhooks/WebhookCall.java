@@ -8,6 +8,7 @@ import io.jarnetes.apiserver.server.reviews.HookClient;
 import io.jarnetes.apiserver.server.reviews.HookClients;
 import io.jarnetes.apiserver.server.reviews.HookException;
 import io.jarnetes.apiserver.server.reviews.SimulatedServerException;
+import io.jarnetes.apiserver.server.trace.WaitTime;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
 import java.util.UUID;
@@ -59,6 +60,7 @@ record WebhookCall(HookClients clients, TreeCodec codec) {
             throw failed(webhook, "could not get REST client: " + e.getMessage());
         }
         ObjectNode answer;
+        long start = System.nanoTime();
         try {
             answer = client.ask(review.kind(), review.body(), webhook.timeout());
         } catch (HookException e) {
@@ -66,6 +68,8 @@ record WebhookCall(HookClients clients, TreeCodec codec) {
                 return passedOver(webhook, attributes, String.valueOf(nobody.getMessage()));
             }
             throw failed(webhook, "failed to call webhook: " + e.getMessage());
+        } finally {
+            WaitTime.waitedSince(start);
         }
         try {
             return review.response(answer, mutating);

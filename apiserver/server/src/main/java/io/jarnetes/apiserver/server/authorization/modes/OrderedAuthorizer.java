@@ -8,6 +8,7 @@ import io.jarnetes.apiserver.server.authorization.PrivilegedGroups;
 import io.jarnetes.apiserver.server.authorization.Rules;
 import io.jarnetes.apiserver.server.authorization.UnionAuthorizer;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,7 @@ public final class OrderedAuthorizer implements Authorizer, AutoCloseable {
 
     private final Supplier<AuthorizerFile> file;
     private final Map<String, Authorizer> lasting;
+    private final Metrics metrics;
     private final Log log;
     private volatile Current current;
 
@@ -35,10 +37,14 @@ public final class OrderedAuthorizer implements Authorizer, AutoCloseable {
      * @throws IOException when a webhook's file can't be read
      */
     public OrderedAuthorizer(
-            Supplier<AuthorizerFile> file, Map<String, Authorizer> lasting, Log log)
+            Supplier<AuthorizerFile> file,
+            Map<String, Authorizer> lasting,
+            Metrics metrics,
+            Log log)
             throws IOException {
         this.file = file;
         this.lasting = Map.copyOf(lasting);
+        this.metrics = metrics;
         this.log = log;
         this.current = of(file.get());
     }
@@ -52,7 +58,8 @@ public final class OrderedAuthorizer implements Authorizer, AutoCloseable {
             if (webhook == null) {
                 parts.add(Objects.requireNonNull(lasting.get(each.type()), each.type()));
             } else {
-                WebhookAuthorizer authorizer = new WebhookAuthorizer(each.name(), webhook, log);
+                WebhookAuthorizer authorizer =
+                        new WebhookAuthorizer(each.name(), webhook, metrics, log);
                 webhooks.add(authorizer);
                 parts.add(authorizer);
             }

@@ -10,6 +10,7 @@ import io.jarnetes.apiserver.server.webhook.KubeconfigServer;
 import io.jarnetes.base.FieldTypes;
 import io.jarnetes.base.TimedCache;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.text.Digests;
@@ -43,7 +44,8 @@ final class WebhookAuthorizer implements Authorizer, AutoCloseable {
     /**
      * @throws IOException when a file can't be read
      */
-    WebhookAuthorizer(String name, AuthorizerFile.Webhook webhook, Log log) throws IOException {
+    WebhookAuthorizer(String name, AuthorizerFile.Webhook webhook, Metrics metrics, Log log)
+            throws IOException {
         this.name = name;
         this.settings = webhook.settings();
         this.conditions = webhook.conditions();
@@ -51,7 +53,8 @@ final class WebhookAuthorizer implements Authorizer, AutoCloseable {
                 new KubeconfigServer(
                         KubeConfig.load(Objects.requireNonNull(settings.kubeconfig()), log),
                         Objects.requireNonNullElse(settings.timeout(), Duration.ofSeconds(30)),
-                        BACKOFF);
+                        BACKOFF,
+                        metrics);
         this.cache = new TimedCache<>(this::lifetime, System::nanoTime);
         this.log = log;
     }

@@ -31,6 +31,7 @@ public final class Encryption implements AutoCloseable {
     private byte[] content = new byte[0];
     private volatile EncryptionConfig config = EncryptionConfig.NONE;
     private volatile @Nullable Thread thread;
+    private volatile @Nullable ReloadMetrics metrics;
 
     private Encryption(@Nullable Path file) {
         this.file = file;
@@ -107,6 +108,12 @@ public final class Encryption implements AutoCloseable {
         listeners.add(listener);
     }
 
+    /** Reports the file that is in use, and the reloads from now on. */
+    public synchronized void measure(ReloadMetrics to) {
+        metrics = to;
+        to.applied(content);
+    }
+
     /** Checks the file regularly. */
     public void follow(Duration interval, Supervisor supervisor, Log log) {
         Thread follower =
@@ -121,14 +128,29 @@ public final class Encryption implements AutoCloseable {
         while (true) {
             try {
                 Thread.sleep(interval);
-                if (reload()) {
-                    log.info("Loaded new encryption config content", "file", file);
-                }
             } catch (InterruptedException e) {
                 return;
-            } catch (IOException | RuntimeException e) {
-                log.error("error processing encryption config file", "file", file, "err", e);
             }
+            check(log);
+        }
+    }
+
+    /** Reloads the file, and reports what came of it. */
+    synchronized void check(Log log) {
+        boolean success = false;
+        try {
+            if (!reload()) {
+                return;
+            }
+            success = true;
+            log.info("Loaded new encryption config content", "file", file);
+        } catch (IOException | RuntimeException e) {
+            log.error("error processing encryption config file", "file", file, "err", e);
+        }
+        ReloadMetrics to = metrics;
+        if (to != null) {
+            to.applied(content);
+            to.reloaded(success);
         }
     }
 

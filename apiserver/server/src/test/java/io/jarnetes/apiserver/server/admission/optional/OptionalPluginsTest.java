@@ -12,6 +12,7 @@ import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.authorization.AlwaysAllow;
 import io.jarnetes.apiserver.server.webhook.LoopbackServer;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.kubemodel.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -43,6 +44,7 @@ class OptionalPluginsTest {
                     new AlwaysAllow(),
                     ResourceTable::builtIn,
                     name -> {},
+                    new Metrics(),
                     Log.none());
 
     private static byte[] bytes(String text) {
@@ -141,6 +143,7 @@ class OptionalPluginsTest {
                         "imagePolicy: {kubeConfigFile: '%s', defaultAllow: %b}"
                                 .formatted(server.kubeconfig(dir.resolve("config")), open)),
                 nanos::get,
+                new Metrics(),
                 Log.none());
     }
 

@@ -19,6 +19,7 @@ import io.jarnetes.apiserver.server.reviews.HookClients;
 import io.jarnetes.apiserver.server.reviews.HookException;
 import io.jarnetes.apiserver.server.reviews.ServiceRoutes;
 import io.jarnetes.apiserver.server.webhook.LoopbackServer;
+import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.Trees;
 import java.nio.charset.StandardCharsets;
@@ -103,6 +104,7 @@ class WebhooksTest {
         return new HookClients(
                 Schema.builtIn(),
                 new ServiceRoutes(
-                        new FakeListers(), TestNodes.routes(new FakeListers()), new Random(1)));
+                        new FakeListers(), TestNodes.routes(new FakeListers()), new Random(1)),
+                new Metrics());
     }
 }

@@ -8,6 +8,7 @@ import io.jarnetes.apiserver.server.authorization.Decision;
 import io.jarnetes.apiserver.server.webhook.LoopbackServer;
 import io.jarnetes.apiserver.server.webhook.LoopbackServer.Answer;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,6 +52,7 @@ class WebhookAuthorizerTest {
                 new AuthorizerFile.Webhook(
                         settings,
                         MatchConditions.compile(settings.conditions(), "", new ArrayList<>())),
+                new Metrics(),
                 Log.none());
     }
 
