@@ -1,6 +1,8 @@
 package io.jarnetes.controllermanager.endpoints;
 
+import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.LabelSelector;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.objects.networking.Service;
 import io.jarnetes.kubemodel.parts.Container;
@@ -10,27 +12,73 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The pods that a Service selects, with the ports that they serve. */
 final class Backends {
 
     static final String TRIGGER_TIME = "endpoints.kubernetes.io/last-change-trigger-time";
-    static final String HEADLESS = "service.kubernetes.io/headless";
+    private static final String HEADLESS = "service.kubernetes.io/headless";
 
     /**
      * A port of a Service on one pod.
      *
      * @param name empty for the only port of a Service
      */
-    record Port(String name, int port, String protocol, String appProtocol) {}
+    record Port(String name, int port, String protocol, String appProtocol) {
+
+        /** Reads the ports of an Endpoints subset or of an EndpointSlice. */
+        static Set<Port> all(JsonNode ports) {
+            return Set.copyOf(
+                    Trees.all(
+                            ports,
+                            each ->
+                                    new Port(
+                                            Trees.text(each, "name"),
+                                            Trees.integer(each, 0, "port"),
+                                            Trees.text(each, "protocol"),
+                                            Trees.text(each, "appProtocol"))));
+        }
+
+        ObjectNode tree() {
+            ObjectNode tree = Trees.object();
+            Trees.putUnlessEmpty(tree, "name", name);
+            tree.put("port", port).put("protocol", protocol);
+            Trees.putUnlessEmpty(tree, "appProtocol", appProtocol);
+            return tree;
+        }
+    }
 
     /** A pod that backs a Service. */
     record Backend(Pod pod, List<Port> ports) {
 
         String node() {
             return pod.nodeName();
+        }
+
+        /** Empty if the pod has no address of this family. */
+        String address(String family) {
+            boolean six = family.equals("IPv6");
+            List<String> all = pod.podIps().isEmpty() ? List.of(pod.podIp()) : pod.podIps();
+            return all.stream().filter(ip -> ip.contains(":") == six).findFirst().orElse("");
+        }
+
+        /** Adds the fields that an address in Endpoints and an endpoint in a slice share. */
+        void identify(Service service, ObjectNode endpoint) {
+            if (pod.subdomain().equals(service.name())) {
+                Trees.putUnlessEmpty(endpoint, "hostname", pod.hostname());
+            }
+            Trees.putUnlessEmpty(endpoint, "nodeName", node());
+            endpoint.set(
+                    "targetRef",
+                    Json.of(
+                            "kind", "Pod",
+                            "namespace", pod.namespace(),
+                            "name", pod.name(),
+                            "uid", pod.uid()));
         }
     }
 
@@ -74,7 +122,9 @@ final class Backends {
         if (!target.isString()) {
             return target.isNumber() ? target.asInt(0) : port.port();
         }
-        for (List<Container> containers : List.of(pod.containers(), pod.initContainers())) {
+        List<Container> sidecars =
+                pod.initContainers().stream().filter(Container::sidecar).toList();
+        for (List<Container> containers : List.of(pod.containers(), sidecars)) {
             for (Container container : containers) {
                 for (ContainerPort one : container.ports()) {
                     if (one.name().equals(target.stringValue())
@@ -97,11 +147,17 @@ final class Backends {
         return last;
     }
 
-    /** The pod's host name in DNS; empty unless it has one below this Service. */
-    static String hostname(Service service, Pod pod) {
-        boolean below =
-                pod.subdomain().equals(service.name())
-                        && pod.namespace().equals(service.namespace());
-        return below ? pod.hostname() : "";
+    /** The Service's address families, the primary one first. */
+    static List<String> families(Service service) {
+        List<String> families = service.ipFamilies();
+        return families.isEmpty() ? List.of("IPv4") : families;
+    }
+
+    /** The Service's labels, for its Endpoints and slices. kube-proxy skips the headless ones. */
+    static ObjectNode labels(Service service) {
+        ObjectNode labels = Trees.object();
+        service.labels().forEach(labels::put);
+        labels.remove(HEADLESS);
+        return service.headless() ? labels.put(HEADLESS, "") : labels;
     }
 }

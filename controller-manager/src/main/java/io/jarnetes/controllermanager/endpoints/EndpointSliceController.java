@@ -3,14 +3,13 @@ package io.jarnetes.controllermanager.endpoints;
 import io.jarnetes.controllermanager.framework.Controller;
 import io.jarnetes.controllermanager.framework.ControllerContext;
 import io.jarnetes.controllermanager.framework.Keyed;
-import io.jarnetes.controllermanager.framework.OwnWrites;
 import io.jarnetes.controllermanager.framework.Tunable;
-import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.EventRecorder;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.objects.networking.EndpointSlice;
 import io.jarnetes.kubemodel.objects.networking.Service;
@@ -18,95 +17,112 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Keeps the EndpointSlices of Services that have a selector. */
 public final class EndpointSliceController {
 
     private static final String ACCOUNT = "endpointslice-controller";
 
-    private final ApiClient client;
+    /**
+     * The key for a change of any node. Only the keys of Services have a slash; others name nodes.
+     */
+    private static final String ZONES = "";
+
     private final EventRecorder events;
     private final Informer services;
     private final Informer pods;
     private final Informer nodes;
-    private final Informer slices;
-    private final OwnWrites writes;
+    private final ManagedSlices slices;
     private final Keyed keyed;
     private final int most;
 
     private EndpointSliceController(ControllerContext context) {
-        this.client = context.client(ACCOUNT);
-        this.events = context.events(ACCOUNT, ACCOUNT);
+        this.events = context.events("endpoint-slice-controller", ACCOUNT);
         this.services = context.informer(Resource.SERVICES);
         this.pods = context.informer(Resource.PODS);
         this.nodes = context.informer(Resource.NODES);
-        this.slices = context.informer(Resource.ENDPOINT_SLICES);
-        this.writes = new OwnWrites(slices, context.monotonic());
         this.keyed =
                 new Keyed(context, "endpoint_slice", Tunable.ENDPOINT_SLICE_SYNCS, this::reconcile);
+        this.slices = new ManagedSlices(context, ACCOUNT, Slices.MANAGER, keyed::add);
         this.most = context.settings().get(Tunable.ENDPOINTS_PER_SLICE);
         Duration batch = context.settings().get(Tunable.ENDPOINT_SLICE_BATCH);
         ServiceWatch.follow(services, pods, key -> keyed.addPaced(key, batch));
-        slices.handle(
-                Informer.Handler.of(slice -> {
-                    if (ours(slice)) {
-                        keyed.add(
-                                KubeObject.key(
-                                        slice.namespace(), slice.label(Slices.SERVICE_NAME)));
-                    }
-                }));
+        pods.index("node", pod -> List.of(new Pod(pod).nodeName()));
+        nodes.handle(new NodeHandler());
     }
 
     public static Controller start(ControllerContext context) {
         return new EndpointSliceController(context).keyed.start();
     }
 
-    private static boolean ours(KubeObject slice) {
-        return slice.label(Slices.MANAGED_BY).equals(Slices.MANAGER);
+    private final class NodeHandler implements Informer.Handler {
+        @Override
+        public void added(KubeObject node) {
+            keyed.add(node.name());
+            keyed.add(ZONES);
+        }
+
+        @Override
+        public void updated(KubeObject before, KubeObject after) {
+            if (Hints.concern(new Node(before), new Node(after))) {
+                added(after);
+            }
+        }
+
+        @Override
+        public void deleted(KubeObject node) {
+            added(node);
+        }
     }
 
     private void reconcile(String key) {
-        Service service = services.get(key).map(Service::new).orElse(null);
-        if (service == null) {
-            writes.forget(key);
-            keyed.read(key, 0);
-            return;
+        if (key.equals(ZONES)) {
+            services.list().stream()
+                    .filter(Hints::proportional)
+                    .map(KubeObject::key)
+                    .forEach(keyed::add);
+        } else if (!key.contains("/")) {
+            pods.byIndex("node", key).forEach(new ServiceWatch(services, keyed::addPaced)::added);
+        } else {
+            Service service = services.get(key).map(Service::new).orElse(null);
+            if (service == null) {
+                slices.forget(key);
+                keyed.read(key, 0);
+            } else if (service.selectsPods()) {
+                slices.of(key).ifPresent(existing -> reconcile(service, existing));
+            }
         }
-        if (!service.selectsPods() || service.deleting() || !writes.settled(key)) {
-            return;
-        }
-        List<EndpointSlice> existing =
-                slices.list(service.namespace()).stream()
-                        .map(EndpointSlice::new)
-                        .filter(slice -> ours(slice) && !slice.deleting())
-                        .filter(slice -> slice.label(Slices.SERVICE_NAME).equals(service.name()))
-                        .toList();
+    }
+
+    private void reconcile(Service service, List<EndpointSlice> existing) {
         List<Pod> all = Pod.all(pods.list(service.namespace()));
-        keyed.read(key, all.size());
+        keyed.read(service.key(), all.size());
         List<Backends.Backend> placed = new ArrayList<>(Backends.of(service, all, true));
         List<Backends.Backend> lost =
                 service.publishNotReadyAddresses()
                         ? List.of()
                         : placed.stream().filter(each -> nodes.get(each.node()).isEmpty()).toList();
         placed.removeAll(lost);
-        Slices.Changes changes = new Slices(service, this::zone, most).reconcile(placed, existing);
+        Hints hints = new Hints(service, () -> Node.all(nodes.list()));
         try {
-            write(service, changes);
+            slices.write(
+                    service.key(),
+                    new Slices(service, this::zone, hints, most).reconcile(placed, existing));
         } catch (ApiException e) {
-            if (e.namespaceTerminating()) {
-                return;
-            }
             if (!e.conflict()) {
                 failed(service, e.getMessage());
             }
             throw e;
         }
+        for (Hints.Notice notice : hints.notices()) {
+            if (notice.enabled()) {
+                events.normal(service, "TopologyAwareHintsEnabled", notice.message());
+            } else {
+                events.warning(service, "TopologyAwareHintsDisabled", notice.message());
+            }
+        }
         if (!lost.isEmpty()) {
-            String skipped = skipped(service, lost);
-            failed(service, skipped);
-            // Retries later: the node may appear, or its pods may be deleted.
-            throw new IllegalStateException(skipped);
+            failed(service, skipped(service, lost));
         }
     }
 
@@ -128,20 +144,6 @@ public final class EndpointSliceController {
     }
 
     private String zone(String node) {
-        return nodes.get(node).map(n -> n.label("topology.kubernetes.io/zone")).orElse("");
-    }
-
-    private void write(Service service, Slices.Changes changes) {
-        for (ObjectNode slice : changes.create()) {
-            writes.created(
-                    service.key(),
-                    client.create(Resource.ENDPOINT_SLICES, service.namespace(), slice));
-        }
-        for (ObjectNode slice : changes.update()) {
-            client.update(Resource.ENDPOINT_SLICES, slice);
-        }
-        for (EndpointSlice slice : changes.delete()) {
-            client.deleteIfThere(Resource.ENDPOINT_SLICES.path(slice), null);
-        }
+        return nodes.get(node).map(Node::new).map(Node::zone).orElse("");
     }
 }

@@ -6,6 +6,7 @@ import io.jarnetes.controllermanager.framework.Keyed;
 import io.jarnetes.controllermanager.framework.Tunable;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
+import io.jarnetes.kubeclient.EventRecorder;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.Json;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -28,10 +30,13 @@ public final class EndpointsController {
 
     private static final String MANAGED_BY = "endpoints.kubernetes.io/managed-by";
 
+    private static final String OVER_CAPACITY = "endpoints.kubernetes.io/over-capacity";
+
     /** The key for finding our Endpoints whose Service was deleted before the start. */
     private static final String LEFTOVERS = "leftovers";
 
     private final ApiClient client;
+    private final EventRecorder events;
     private final Informer services;
     private final Informer pods;
     private final Informer endpoints;
@@ -42,6 +47,7 @@ public final class EndpointsController {
 
     private EndpointsController(ControllerContext context) {
         this.client = context.client(ACCOUNT);
+        this.events = context.events(ACCOUNT, ACCOUNT);
         this.services = context.informer(Resource.SERVICES);
         this.pods = context.informer(Resource.PODS);
         this.endpoints = context.informer(Resource.ENDPOINTS);
@@ -75,40 +81,58 @@ public final class EndpointsController {
             }
             return;
         }
-        if (!service.selectsPods() || service.deleting()) {
-            return;
+        if (service.selectsPods()) {
+            write(service, there);
         }
-        write(service, there);
     }
 
-    private void write(Service service, @org.jspecify.annotations.Nullable Endpoints there) {
+    private void write(Service service, @Nullable Endpoints there) {
         boolean publish = service.publishNotReadyAddresses();
         List<Pod> all = Pod.all(pods.list(service.namespace()));
         keyed.read(service.key(), all.size());
         List<Backends.Backend> backends = Backends.of(service, all, publish);
-        ArrayNode subsets = Subsets.of(service, backends);
-        ObjectNode labels = labels(service);
+        Subsets subsets = Subsets.of(service, backends);
+        ObjectNode labels = Backends.labels(service).put(MANAGED_BY, ACCOUNT);
         if (there != null
-                && sameSubsets(there, subsets)
-                && Trees.map(labels).equals(there.labels())) {
+                && sameSubsets(there, subsets.tree())
+                && Trees.map(labels).equals(there.labels())
+                && subsets.truncated() == there.annotations().containsKey(OVER_CAPACITY)) {
             return;
         }
         ObjectNode tree = there == null ? fresh(service) : there.copy();
         ObjectNode metadata = tree.withObjectProperty("metadata");
         metadata.set("labels", labels);
-        metadata.withObjectProperty("annotations")
-                .put(Backends.TRIGGER_TIME, KubeObject.time(Backends.trigger(service, backends)));
-        tree.set("subsets", subsets);
+        ObjectNode annotations = metadata.withObjectProperty("annotations");
+        annotations.put(
+                Backends.TRIGGER_TIME, KubeObject.time(Backends.trigger(service, backends)));
+        annotations.remove(OVER_CAPACITY);
+        if (subsets.truncated()) {
+            annotations.put(OVER_CAPACITY, "truncated");
+        }
+        tree.set("subsets", subsets.tree());
+        store(KubeObject.of(tree), there == null);
+    }
+
+    private void store(KubeObject object, boolean create) {
         try {
-            if (there == null) {
-                client.create(Resource.ENDPOINTS, service.namespace(), tree);
+            if (create) {
+                client.create(Resource.ENDPOINTS, object.namespace(), object.tree());
             } else {
-                client.update(Resource.ENDPOINTS, tree);
+                client.update(Resource.ENDPOINTS, object.tree());
             }
         } catch (ApiException e) {
-            if (!e.namespaceTerminating()) {
-                throw e;
+            if (e.namespaceTerminating()) {
+                return;
             }
+            // These two only mean that the informer is behind.
+            if (!e.conflict() && !e.alreadyExists()) {
+                String what = create ? "create endpoint for service" : "update endpoint";
+                events.warning(
+                        object,
+                        create ? "FailedToCreateEndpoint" : "FailedToUpdateEndpoint",
+                        "Failed to %s %s: %s".formatted(what, object.key(), e.getMessage()));
+            }
+            throw e;
         }
     }
 
@@ -119,18 +143,8 @@ public final class EndpointsController {
     }
 
     private static ObjectNode fresh(Service service) {
-        return Json.of(
-                "metadata", Json.of("name", service.name(), "namespace", service.namespace()));
-    }
-
-    private static ObjectNode labels(Service service) {
-        ObjectNode labels = Trees.object();
-        service.labels().forEach(labels::put);
-        if (service.headless()) {
-            labels.put(Backends.HEADLESS, "");
-        }
-        labels.put(MANAGED_BY, ACCOUNT);
-        return labels;
+        ObjectNode metadata = Json.of("name", service.name(), "namespace", service.namespace());
+        return Json.of("apiVersion", "v1", "kind", "Endpoints", "metadata", metadata);
     }
 
     private void delete(String key) {

@@ -11,7 +11,7 @@ final class ServiceWatch implements Informer.Handler {
     private final Informer services;
     private final Consumer<String> enqueue;
 
-    private ServiceWatch(Informer services, Consumer<String> enqueue) {
+    ServiceWatch(Informer services, Consumer<String> enqueue) {
         this.services = services;
         this.enqueue = enqueue;
     }

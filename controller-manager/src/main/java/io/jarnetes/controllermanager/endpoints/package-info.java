@@ -4,7 +4,8 @@
  * io.jarnetes.controllermanager.endpoints.Slices} and {@link
  * io.jarnetes.controllermanager.endpoints.Subsets} compute the objects, all without I/O. {@link
  * io.jarnetes.controllermanager.endpoints.Mirror} copies Endpoints that somebody wrote by hand to
- * EndpointSlices.
+ * EndpointSlices. {@link io.jarnetes.controllermanager.endpoints.SlicePlan} fills the slices of
+ * both.
  */
 @NullMarked
 package io.jarnetes.controllermanager.endpoints;

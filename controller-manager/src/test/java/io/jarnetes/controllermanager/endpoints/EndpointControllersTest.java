@@ -3,6 +3,7 @@ package io.jarnetes.controllermanager.endpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.controllermanager.framework.World;
+import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
@@ -165,5 +166,95 @@ class EndpointControllersTest {
         world.delete(Resource.SERVICES, "web");
         world.until("those of web to go", () -> world.gone(Resource.ENDPOINTS, "web"));
         assertThat(world.names(Resource.ENDPOINTS)).containsExactlyInAnyOrder("early", "lone");
+    }
+
+    private KubeObject slice() {
+        List<KubeObject> slices = world.store().list(Resource.ENDPOINT_SLICES, "ns");
+        assertThat(slices).hasSize(1);
+        return slices.getFirst();
+    }
+
+    @Test
+    void aSliceThatLosesItsLabelIsReplaced() {
+        begin();
+        world.edit(
+                Resource.ENDPOINT_SLICES,
+                slice().name(),
+                "{metadata: {labels: {endpointslice.kubernetes.io/managed-by: me}}}");
+        world.settle();
+
+        assertThat(world.store().list(Resource.ENDPOINT_SLICES, "ns"))
+                .extracting(slice -> slice.label(SlicePlan.MANAGED_BY))
+                .containsExactlyInAnyOrder("me", Slices.MANAGER);
+    }
+
+    @Test
+    void aSliceOfAnEarlierServiceIsReplaced() {
+        begin();
+        String old = slice().name();
+        world.edit(Resource.ENDPOINT_SLICES, old, "{metadata: {ownerReferences: null}}");
+        world.settle();
+
+        assertThat(slice().name()).isNotEqualTo(old);
+        assertThat(slice().controlledBy(world.get(Resource.SERVICES, "web").uid())).isTrue();
+    }
+
+    /** A load balancer's finalizer can keep a Service for long, and it gets traffic until then. */
+    @Test
+    void aTerminatingServiceStillFollowsItsPods() {
+        begin();
+        world.edit(Resource.SERVICES, "web", "{metadata: {finalizers: [example.com/wait]}}");
+        world.delete(Resource.SERVICES, "web");
+        pod("b", "10.1.0.2", "True");
+        world.settle();
+
+        assertThat(ready()).containsExactly("10.1.0.1", "10.1.0.2");
+        assertThat(world.get(Resource.ENDPOINTS, "web").at("subsets").path(0).path("addresses"))
+                .hasSize(2);
+    }
+
+    @Test
+    void hintsFollowTheServiceAndTheZoneOfTheNode() {
+        begin();
+        world.edit(Resource.SERVICES, "web", "{spec: {trafficDistribution: PreferSameNode}}");
+        world.edit(Resource.NODES, "n", "{metadata: {labels: {topology.kubernetes.io/zone: y}}}");
+        world.settle();
+        assertThat(slice().at("endpoints").findValues("hints"))
+                .map(Object::toString)
+                .containsExactly(
+                        "{\"forZones\":[{\"name\":\"y\"}],\"forNodes\":[{\"name\":\"n\"}]}");
+
+        world.edit(Resource.SERVICES, "web", "{spec: {trafficDistribution: PreferClose}}");
+        world.settle();
+        world.edit(Resource.NODES, "n", "{metadata: {labels: {topology.kubernetes.io/zone: x}}}");
+        world.settle();
+        assertThat(slice().at("endpoints").findValues("hints"))
+                .map(Object::toString)
+                .containsExactly("{\"forZones\":[{\"name\":\"x\"}]}");
+
+        world.edit(
+                Resource.SERVICES,
+                "web",
+                "{metadata: {annotations: {service.kubernetes.io/topology-mode: Auto}}}");
+        world.settle();
+        assertThat(slice().at("endpoints").findValues("hints")).isEmpty();
+        assertThat(world.events())
+                .contains(
+                        "TopologyAwareHintsDisabled: Insufficient Node information: allocatable"
+                                + " CPU or zone not specified on one or more nodes, addressType: IPv4");
+    }
+
+    @Test
+    void aRefusedWriteOfEndpointsIsAnEvent() {
+        world.server()
+                .refuse(ask ->
+                        ask.resource().equals(Resource.ENDPOINTS) && ask.method().equals("POST")
+                                ? ApiException.of(403, Json.of("message", "no"))
+                                : null);
+        begin();
+
+        assertThat(world.events())
+                .contains(
+                        "FailedToCreateEndpoint: Failed to create endpoint for service ns/web: no");
     }
 }

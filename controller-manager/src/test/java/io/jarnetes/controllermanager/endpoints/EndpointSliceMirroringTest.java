@@ -7,6 +7,7 @@ import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AutoClose;
@@ -184,5 +185,48 @@ class EndpointSliceMirroringTest {
         }
         world.server().release(Resource.ENDPOINT_SLICES);
         world.until("seed " + seed + ": they agree", () -> said().equals(wanted));
+    }
+
+    @Test
+    void subsetsWithTheSamePortsShareASliceThatOutlivesAChangeOfPorts() {
+        service("");
+        endpoints(
+                "",
+                ONE
+                        + ", {notReadyAddresses: [{ip: 10.7.0.1}, {ip: 10.7.0.4}], ports: [{name: p, port:"
+                        + " 5432, protocol: TCP}]}");
+        world.start(EndpointSliceMirroring::start);
+        List<String> names = world.names(Resource.ENDPOINT_SLICES);
+        assertThat(names).hasSize(1);
+        assertThat(said())
+                .containsExactly(
+                        "10.7.0.1 5432 not",
+                        "10.7.0.2 5432",
+                        "10.7.0.3 5432 not",
+                        "10.7.0.4 5432 not");
+
+        world.edit(
+                Resource.ENDPOINTS,
+                "db",
+                "{subsets: [{addresses: [{ip: 10.7.0.1}], ports: [{port: 1}]}]}");
+        world.settle();
+        assertThat(said()).containsExactly("10.7.0.1 1");
+        assertThat(world.names(Resource.ENDPOINT_SLICES)).isEqualTo(names);
+    }
+
+    @Test
+    void addressesBeyondTheLimitAreAnEvent() {
+        try (World small = World.tuned(Map.of("mirroring-max-endpoints-per-subset", 2))) {
+            small.put(Resource.SERVICES, "{metadata: {namespace: ns, name: db}, spec: {}}");
+            small.put(
+                    Resource.ENDPOINTS,
+                    "{metadata: {namespace: ns, name: db}, subsets: [%s]}".formatted(ONE));
+            small.start(EndpointSliceMirroring::start);
+
+            assertThat(small.events())
+                    .contains(
+                            "TooManyAddressesToMirror: A max of 2 addresses can be mirrored to"
+                                    + " EndpointSlices per Endpoints subset. 1 addresses were skipped");
+        }
     }
 }

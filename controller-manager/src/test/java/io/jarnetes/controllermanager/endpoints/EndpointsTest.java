@@ -50,8 +50,12 @@ class EndpointsTest {
                     backend("other-port", "10.1.0.5", 9090),
                     pod("unrelated"));
 
-    private Slices.Changes slices(List<KubeObject> of, List<KubeObject> existing) {
-        return new Slices(new Service(service), node -> "zone-1", 100)
+    private SlicePlan.Changes slices(List<KubeObject> of, List<KubeObject> existing) {
+        return new Slices(
+                        new Service(service),
+                        node -> "zone-1",
+                        new Hints(new Service(service), List::of),
+                        100)
                 .reconcile(
                         Backends.of(new Service(service), Pod.all(of), true),
                         EndpointSlice.all(existing));
@@ -59,7 +63,7 @@ class EndpointsTest {
 
     @Test
     void podsWithTheSamePortsShareASlice() {
-        Slices.Changes changes = slices(pods, List.of());
+        SlicePlan.Changes changes = slices(pods, List.of());
         assertThat(changes.create()).hasSize(2);
         ObjectNode first = changes.create().getFirst();
         assertThat(Trees.scalar(first.path("ports").path(0), "port")).isEqualTo("8080");
@@ -77,18 +81,18 @@ class EndpointsTest {
     void onlyChangedSlicesAreWritten() {
         List<KubeObject> existing = new ArrayList<>();
         slices(pods, List.of()).create().forEach(tree -> existing.add(KubeObject.of(tree)));
-        Slices.Changes same = slices(pods, existing);
+        SlicePlan.Changes same = slices(pods, existing);
         assertThat(same.create()).isEmpty();
         assertThat(same.update()).isEmpty();
         assertThat(same.delete()).isEmpty();
-        Slices.Changes fewer = slices(pods.subList(0, 1), existing);
+        SlicePlan.Changes fewer = slices(pods.subList(0, 1), existing);
         assertThat(fewer.update()).hasSize(1);
         assertThat(fewer.delete()).hasSize(1);
     }
 
     @Test
     void withoutPodsThereIsAnEmptySlice() {
-        Slices.Changes changes = slices(List.of(), List.of());
+        SlicePlan.Changes changes = slices(List.of(), List.of());
         assertThat(changes.create()).hasSize(1);
         assertThat(changes.create().getFirst().path("endpoints")).isEmpty();
         assertThat(changes.create().getFirst().path("ports").isNull()).isTrue();
@@ -109,8 +113,9 @@ class EndpointsTest {
     void subsetsSeparateReadyAndUnreadyAddresses() {
         ArrayNode subsets =
                 Subsets.of(
-                        new Service(service),
-                        Backends.of(new Service(service), Pod.all(pods), false));
+                                new Service(service),
+                                Backends.of(new Service(service), Pod.all(pods), false))
+                        .tree();
         assertThat(subsets).hasSize(2);
         assertThat(subsets.path(0).path("addresses")).hasSize(2);
         assertThat(subsets.path(0).path("notReadyAddresses")).hasSize(1);
@@ -128,7 +133,9 @@ class EndpointsTest {
         KubeObject three = KubeObject.of(tree);
         ArrayNode subsets =
                 Subsets.of(
-                        new Service(three), Backends.of(new Service(three), Pod.all(pods), false));
+                                new Service(three),
+                                Backends.of(new Service(three), Pod.all(pods), false))
+                        .tree();
         List<String> said = new ArrayList<>();
         for (JsonNode subset : subsets) {
             List<String> names = new ArrayList<>();
@@ -141,5 +148,48 @@ class EndpointsTest {
                             + names.stream().sorted().toList());
         }
         assertThat(said).containsExactlyInAnyOrder("3+1 [adm, dns]", "2+1 [http]", "1+0 [http]");
+    }
+
+    private Subsets subsets(KubeObject of, List<KubeObject> behind) {
+        return Subsets.of(new Service(of), Backends.of(new Service(of), Pod.all(behind), false));
+    }
+
+    @Test
+    void subsetsHaveAddressesOfThePrimaryFamily() {
+        KubeObject six = with(service, "{'spec': {'ipFamilies': ['IPv6', 'IPv4']}}");
+        KubeObject both =
+                with(
+                        pods.getFirst(),
+                        "{'status': {'podIPs': [{'ip': '10.1.0.2'}, {'ip': 'fd00::2'}]}}");
+
+        assertThat(subsets(six, List.of(both, pods.get(1))).tree().findValuesAsString("ip"))
+                .containsExactly("fd00::2");
+    }
+
+    @Test
+    void beyondAThousandAddressesTheUnreadyOnesAreLeftOut() {
+        List<KubeObject> many = new ArrayList<>();
+        for (int i = 0; i < 1010; i++) {
+            KubeObject pod = backend("p" + i, "10.1.%s.%s".formatted(i / 200, i % 200), 80);
+            many.add(i < 20 ? with(pod, "{'status': {'conditions': []}}") : pod);
+        }
+        Subsets subsets = subsets(service, many);
+
+        assertThat(subsets.truncated()).isTrue();
+        assertThat(subsets.tree().path(0).path("addresses")).hasSize(990);
+        assertThat(subsets.tree().path(0).path("notReadyAddresses")).hasSize(10);
+        assertThat(subsets(service, many.subList(0, 1000)).truncated()).isFalse();
+    }
+
+    @Test
+    void amongInitContainersOnlySidecarsServeNamedPorts() {
+        String init =
+                "{'spec': {'containers': [], 'initContainers': [{'name': 'i', %s 'ports': [{'name':"
+                        + " 'http', 'containerPort': 81, 'protocol': 'TCP'}]}]}}";
+        KubeObject plain = with(pods.getFirst(), init.formatted(""));
+        KubeObject sidecar = with(pods.get(1), init.formatted("'restartPolicy': 'Always',"));
+
+        assertThat(subsets(service, List.of(plain, sidecar)).tree().findValuesAsString("ip"))
+                .containsExactly("10.1.0.1");
     }
 }

@@ -11,8 +11,10 @@ import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.objects.networking.EndpointSlice;
 import io.jarnetes.kubemodel.objects.networking.Service;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -123,7 +125,7 @@ class SlicesPropertyTest {
     }
 
     private static List<KubeObject> apply(
-            Slices.Changes changes, List<KubeObject> slices, int[] made) {
+            SlicePlan.Changes changes, List<KubeObject> slices, int[] made) {
         List<KubeObject> after = new ArrayList<>(slices);
         changes.delete().forEach(gone -> after.removeIf(slice -> slice.name().equals(gone.name())));
         for (ObjectNode tree : changes.update()) {
@@ -154,7 +156,13 @@ class SlicesPropertyTest {
                         pods.add(pod(number, random));
                     }
                 }
-                Slices reconciler = new Slices(new Service(SERVICE), node -> "", 100);
+                Slices reconciler =
+                        new Slices(
+                                new Service(SERVICE),
+                                node -> "",
+                                new Hints(new Service(SERVICE), List::of),
+                                100);
+                Map<String, String> homes = homes(slices);
                 slices =
                         apply(
                                 reconciler.reconcile(
@@ -163,7 +171,12 @@ class SlicesPropertyTest {
                                 slices,
                                 made);
                 assertThat(said(slices)).as("seed %d, turn %d", seed, turn).isEqualTo(model(pods));
-                Slices.Changes again =
+                homes(slices)
+                        .forEach((endpoint, slice) ->
+                                assertThat(slice)
+                                        .as("the slice of %s", endpoint)
+                                        .isEqualTo(homes.getOrDefault(endpoint, slice)));
+                SlicePlan.Changes again =
                         reconciler.reconcile(
                                 Backends.of(new Service(SERVICE), Pod.all(pods), true),
                                 EndpointSlice.all(slices));
@@ -175,6 +188,19 @@ class SlicesPropertyTest {
         }
     }
 
+    /** The name of the slice, by address and ports. */
+    private static Map<String, String> homes(List<KubeObject> slices) {
+        Map<String, String> homes = new HashMap<>();
+        for (KubeObject slice : slices) {
+            slice.at("endpoints")
+                    .forEach(each ->
+                            homes.put(
+                                    each.path("addresses") + " " + slice.at("ports"),
+                                    slice.name()));
+        }
+        return homes;
+    }
+
     /** There is always at least one slice for each family. */
     private static void families(List<KubeObject> slices) {
         Set<String> families = new HashSet<>();
@@ -182,7 +208,7 @@ class SlicesPropertyTest {
         assertThat(families).containsExactlyInAnyOrder("IPv4", "IPv6");
         assertThat(slices)
                 .allSatisfy(slice -> {
-                    assertThat(slice.label(Slices.SERVICE_NAME)).isEqualTo("web");
+                    assertThat(slice.label(SlicePlan.SERVICE_NAME)).isEqualTo("web");
                     assertThat(slice.label("team")).isEqualTo("a");
                 });
     }
@@ -197,7 +223,11 @@ class SlicesPropertyTest {
                                 + " '2026-01-01T00:00:00Z'}, 'status': {'podIPs': [{'ip':"
                                 + " '10.1.0.1'}], 'conditions': []}}");
         ObjectNode slice =
-                new Slices(new Service(service), node -> "", 100)
+                new Slices(
+                                new Service(service),
+                                node -> "",
+                                new Hints(new Service(service), List::of),
+                                100)
                         .reconcile(
                                 Backends.of(new Service(service), Pod.all(List.of(pod)), true),
                                 List.of())
@@ -212,7 +242,11 @@ class SlicesPropertyTest {
     void slicesOfAHeadlessServiceAreLabelled() {
         KubeObject service = with(SERVICE, "{'spec': {'clusterIP': 'None'}}");
         ObjectNode slice =
-                new Slices(new Service(service), node -> "", 100)
+                new Slices(
+                                new Service(service),
+                                node -> "",
+                                new Hints(new Service(service), List::of),
+                                100)
                         .reconcile(List.of(), List.of())
                         .create()
                         .getFirst();

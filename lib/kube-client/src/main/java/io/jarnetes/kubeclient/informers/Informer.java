@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +45,19 @@ public final class Informer implements Activity, AutoCloseable {
         default void synced() {}
 
         /** A handler that only needs to know which object changed. */
-        static Handler of(java.util.function.Consumer<KubeObject> any) {
+        static Handler of(Consumer<KubeObject> any) {
+            return of(any, before -> {});
+        }
+
+        /**
+         * For objects that name what they concern: after a change, the former one is concerned too.
+         */
+        static Handler ofBothStates(Consumer<KubeObject> any) {
+            return of(any, any);
+        }
+
+        private static Handler of(Consumer<KubeObject> any, Consumer<KubeObject> former) {
+
             return new Handler() {
                 @Override
                 public void added(KubeObject object) {
@@ -53,6 +66,7 @@ public final class Informer implements Activity, AutoCloseable {
 
                 @Override
                 public void updated(KubeObject before, KubeObject after) {
+                    former.accept(before);
                     any.accept(after);
                 }
 

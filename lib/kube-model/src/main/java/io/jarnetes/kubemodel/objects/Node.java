@@ -41,6 +41,11 @@ public final class Node extends KubeObject {
         return Trees.all(at("status", "images"), NodeImage::new);
     }
 
+    /** Empty if it has none. */
+    public String zone() {
+        return label("topology.kubernetes.io/zone");
+    }
+
     public boolean ready() {
         return conditionTrue("Ready");
     }

@@ -7,19 +7,15 @@ import tools.jackson.databind.JsonNode;
 /** Addresses that serve the same ports. */
 public record EndpointSubset(JsonNode tree) {
 
-    public List<EndpointAddress> addresses() {
-        return addresses("addresses");
+    public List<JsonNode> addresses() {
+        return Trees.items(tree, "addresses");
     }
 
-    public List<EndpointAddress> notReadyAddresses() {
-        return addresses("notReadyAddresses");
+    public List<JsonNode> notReadyAddresses() {
+        return Trees.items(tree, "notReadyAddresses");
     }
 
-    private List<EndpointAddress> addresses(String field) {
-        return Trees.all(tree.path(field), EndpointAddress::new);
-    }
-
-    public List<EndpointPort> ports() {
-        return Trees.all(tree.path("ports"), EndpointPort::new);
+    public JsonNode ports() {
+        return tree.path("ports");
     }
 }

@@ -1,6 +1,7 @@
 package io.jarnetes.kubemodel.objects.networking;
 
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
@@ -22,5 +23,9 @@ public final class EndpointSlice extends KubeObject {
 
     public JsonNode ports() {
         return at("ports");
+    }
+
+    public List<JsonNode> endpoints() {
+        return Trees.items(tree(), "endpoints");
     }
 }

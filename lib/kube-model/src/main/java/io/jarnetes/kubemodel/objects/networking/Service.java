@@ -54,4 +54,9 @@ public final class Service extends KubeObject {
     public List<String> ipFamilies() {
         return Trees.texts(tree(), "spec", "ipFamilies");
     }
+
+    /** Such as PreferSameZone; empty if any endpoint will do. */
+    public String trafficDistribution() {
+        return text("spec", "trafficDistribution");
+    }
 }
