@@ -18,6 +18,7 @@ import java.util.List;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -25,6 +26,7 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
@@ -146,13 +148,27 @@ public final class CertificateAuthority {
                     Extension.subjectKeyIdentifier,
                     false,
                     ids.createSubjectKeyIdentifier(subjectKey));
-            builder.addExtension(
-                    Extension.authorityKeyIdentifier,
-                    false,
-                    ids.createAuthorityKeyIdentifier(certificate.getPublicKey()));
+            nameIssuerKey(builder, certificate);
             return sign(builder, key);
         } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
             throw new PkiException("the certificate " + profile.name() + " can't be made", e);
+        }
+    }
+
+    /**
+     * Copies the CA's key identifier, if it has one. Tools derive it from the key in different
+     * ways, and OpenSSL and the JDK find no issuer for another one than the CA's certificate
+     * states.
+     */
+    public static void nameIssuerKey(X509v3CertificateBuilder builder, X509Certificate issuer)
+            throws IOException {
+        byte[] own = issuer.getExtensionValue(Extension.subjectKeyIdentifier.getId());
+        if (own != null) {
+            byte[] id =
+                    SubjectKeyIdentifier.getInstance(JcaX509ExtensionUtils.parseExtensionValue(own))
+                            .getKeyIdentifier();
+            builder.addExtension(
+                    Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(id));
         }
     }
 

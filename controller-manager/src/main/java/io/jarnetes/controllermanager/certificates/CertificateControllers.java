@@ -25,6 +25,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -134,10 +135,13 @@ public final class CertificateControllers {
                     "Auto approving self kubelet client certificate after SubjectAccessReview.");
         } else if (allowed(object, "nodeclient")) {
             approve(object, "Auto approving kubelet client certificate after SubjectAccessReview.");
+        } else {
+            // Nothing tells us when the role binding that allows it appears.
+            throw ApiException.tryAgain("the requester of " + name + " may not have it approved");
         }
     }
 
-    private @org.jspecify.annotations.Nullable Request parsed(CertificateSigningRequest object) {
+    private @Nullable Request parsed(CertificateSigningRequest object) {
         try {
             return Request.of(object);
         } catch (IOException e) {

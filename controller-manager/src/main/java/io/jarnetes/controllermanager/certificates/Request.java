@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.pkcs.PKCS10CertificationRequest;
@@ -68,9 +69,14 @@ record Request(CertificateSigningRequest object, PKCS10CertificationRequest pkcs
         }
     }
 
-    /** The subject alternative names; null for none. */
-    @Nullable GeneralNames names() {
-        return SigningRequests.names(pkcs10);
+    /** The subject alternative names of the four kinds that are checked; no others are signed. */
+    List<GeneralName> names() {
+        GeneralNames names = SigningRequests.names(pkcs10);
+        return names == null
+                ? List.of()
+                : Stream.of(names.getNames())
+                        .filter(name -> NAMES.containsKey(name.getTagNo()))
+                        .toList();
     }
 
     /** Why the signer must refuse; null if it may sign. The texts are upstream's. */
@@ -145,16 +151,7 @@ record Request(CertificateSigningRequest object, PKCS10CertificationRequest pkcs
     }
 
     private boolean hasName(int kind) {
-        GeneralNames names = names();
-        if (names == null) {
-            return false;
-        }
-        for (GeneralName name : names.getNames()) {
-            if (name.getTagNo() == kind) {
-                return true;
-            }
-        }
-        return false;
+        return names().stream().anyMatch(name -> name.getTagNo() == kind);
     }
 
     /** Whether it is a client certificate that a kubelet requests for itself. */

@@ -10,19 +10,20 @@ import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Date;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
-import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.operator.OperatorCreationException;
 
 /**
@@ -56,15 +57,20 @@ final class Signer {
                     "decipher only", KeyUsage.decipherOnly);
 
     private static final Map<String, KeyPurposeId> PURPOSES =
-            Map.of(
-                    "any", KeyPurposeId.anyExtendedKeyUsage,
-                    "server auth", KeyPurposeId.id_kp_serverAuth,
-                    "client auth", KeyPurposeId.id_kp_clientAuth,
-                    "code signing", KeyPurposeId.id_kp_codeSigning,
-                    "email protection", KeyPurposeId.id_kp_emailProtection,
-                    "s/mime", KeyPurposeId.id_kp_emailProtection,
-                    "timestamping", KeyPurposeId.id_kp_timeStamping,
-                    "ocsp signing", KeyPurposeId.id_kp_OCSPSigning);
+            Map.ofEntries(
+                    Map.entry("any", KeyPurposeId.anyExtendedKeyUsage),
+                    Map.entry("server auth", KeyPurposeId.id_kp_serverAuth),
+                    Map.entry("client auth", KeyPurposeId.id_kp_clientAuth),
+                    Map.entry("code signing", KeyPurposeId.id_kp_codeSigning),
+                    Map.entry("email protection", KeyPurposeId.id_kp_emailProtection),
+                    Map.entry("s/mime", KeyPurposeId.id_kp_emailProtection),
+                    Map.entry("ipsec end system", KeyPurposeId.id_kp_ipsecEndSystem),
+                    Map.entry("ipsec tunnel", KeyPurposeId.id_kp_ipsecTunnel),
+                    Map.entry("ipsec user", KeyPurposeId.id_kp_ipsecUser),
+                    Map.entry("timestamping", KeyPurposeId.id_kp_timeStamping),
+                    Map.entry("ocsp signing", KeyPurposeId.id_kp_OCSPSigning),
+                    Map.entry("microsoft sgc", KeyPurposeId.id_kp_msSGC),
+                    Map.entry("netscape sgc", KeyPurposeId.id_kp_nsSGC));
 
     private final X509Certificate authority;
     private final PrivateKey key;
@@ -117,10 +123,9 @@ final class Signer {
         return asked.compareTo(SHORTEST) < 0 ? SHORTEST : asked;
     }
 
-    private void extensions(X509v3CertificateBuilder builder, Request request)
-            throws IOException, GeneralSecurityException {
+    private void extensions(X509v3CertificateBuilder builder, Request request) throws IOException {
         int bits = 0;
-        List<KeyPurposeId> purposes = new ArrayList<>();
+        Set<KeyPurposeId> purposes = new TreeSet<>(Comparator.comparing(KeyPurposeId::getId));
         for (String usage : request.usages()) {
             Integer bit = USAGES.get(usage);
             KeyPurposeId purpose = PURPOSES.get(usage);
@@ -142,13 +147,13 @@ final class Signer {
                     new ExtendedKeyUsage(purposes.toArray(KeyPurposeId[]::new)));
         }
         builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
-        builder.addExtension(
-                Extension.authorityKeyIdentifier,
-                false,
-                new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(authority.getPublicKey()));
-        GeneralNames names = request.names();
-        if (names != null) {
-            builder.addExtension(Extension.subjectAlternativeName, false, names);
+        CertificateAuthority.nameIssuerKey(builder, authority);
+        GeneralName[] names = request.names().toArray(GeneralName[]::new);
+        if (names.length > 0) {
+            // RFC 5280, 4.2.1.6. The JDK can't even read a certificate that breaks this rule.
+            boolean critical = request.pkcs10().getSubject().getRDNs().length == 0;
+            builder.addExtension(
+                    Extension.subjectAlternativeName, critical, new GeneralNames(names));
         }
     }
 }

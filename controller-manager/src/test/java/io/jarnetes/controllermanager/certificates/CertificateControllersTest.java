@@ -147,4 +147,16 @@ class CertificateControllersTest {
         world.until("gone", () -> world.gone(Resource.CERTIFICATE_SIGNING_REQUESTS, "old"));
         assertThat(world.gone(Resource.CERTIFICATE_SIGNING_REQUESTS, "new")).isFalse();
     }
+
+    @Test
+    void aRequestIsApprovedOnceItsRoleBindingExists() {
+        request("r", NODE, USAGES);
+        world.server().allow(spec -> false);
+        world.start(CertificateControllers::approving);
+        assertThat(request("r").conditionTrue("Approved")).isFalse();
+
+        world.server().allow(spec -> true);
+        world.advance(Duration.ofHours(1));
+        assertThat(request("r").conditionTrue("Approved")).isTrue();
+    }
 }

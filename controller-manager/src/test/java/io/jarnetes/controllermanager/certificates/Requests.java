@@ -83,6 +83,7 @@ final class Requests {
                     switch (name.substring(0, mark)) {
                         case "DNS" -> GeneralName.dNSName;
                         case "IP" -> GeneralName.iPAddress;
+                        case "RID" -> GeneralName.registeredID;
                         case "Email" -> GeneralName.rfc822Name;
                         default -> GeneralName.uniformResourceIdentifier;
                     };
