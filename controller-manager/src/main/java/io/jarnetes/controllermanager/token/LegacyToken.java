@@ -9,6 +9,7 @@ import java.security.KeyFactory;
 import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.Signature;
+import java.security.interfaces.ECKey;
 import java.security.interfaces.RSAPrivateCrtKey;
 import java.security.spec.RSAPublicKeySpec;
 import java.util.Base64;
@@ -25,7 +26,7 @@ final class LegacyToken {
     private final PrivateKey key;
 
     /**
-     * @param pem an RSA or P-256 key
+     * @param pem an RSA or ECDSA key
      */
     LegacyToken(String pem) {
         this.key = Pem.privateKey(pem, "the service account key");
@@ -45,14 +46,20 @@ final class LegacyToken {
                                         + ":"
                                         + account.name());
         boolean rsa = key.getAlgorithm().equals("RSA");
+        // The curve decides the hash, and P-521 goes with SHA-512.
+        int bits =
+                key instanceof ECKey ec
+                        ? Math.min(512, ec.getParams().getOrder().bitLength())
+                        : 256;
         try {
-            ObjectNode header = Json.of("alg", rsa ? "RS256" : "ES256");
+            ObjectNode header = Json.of("alg", (rsa ? "RS" : "ES") + bits);
             if (key instanceof RSAPrivateCrtKey crt) {
                 header.put("kid", keyId(crt));
             }
             String body = part(header) + "." + part(claims);
             Signature signature =
-                    Signature.getInstance(rsa ? "SHA256withRSA" : "SHA256withECDSAinP1363Format");
+                    Signature.getInstance(
+                            "SHA" + bits + (rsa ? "withRSA" : "withECDSAinP1363Format"));
             signature.initSign(key);
             signature.update(body.getBytes(StandardCharsets.US_ASCII));
             return body + "." + BASE64.encodeToString(signature.sign());

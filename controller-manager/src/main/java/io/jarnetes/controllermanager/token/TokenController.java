@@ -13,8 +13,11 @@ import io.jarnetes.kubemodel.objects.Secret;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -31,7 +34,11 @@ public final class TokenController {
     private final Informer secrets;
     private final Informer accounts;
     private final LegacyToken token;
+    private final Keyed keyed;
     private final @Nullable String rootCa;
+
+    /** The last state of deleted token Secrets, until their accounts no longer list them. */
+    private final Map<String, Secret> deleted = new ConcurrentHashMap<>();
 
     private TokenController(ControllerContext context, String key) {
         this.client = context.manager();
@@ -39,6 +46,10 @@ public final class TokenController {
         this.accounts = context.informer(Resource.SERVICE_ACCOUNTS);
         this.token = new LegacyToken(key);
         this.rootCa = context.settings().rootCa();
+        this.keyed =
+                new Keyed(context, "serviceaccount_tokens_secret", Tunable.TOKEN_SYNCS, this::reconcile)
+                        .watch(accounts, this::secretsOf);
+        secrets.handle(new SecretHandler());
     }
 
     /** Starts the controller; without a key it does nothing. */
@@ -47,15 +58,28 @@ public final class TokenController {
         if (key == null) {
             return () -> {};
         }
-        TokenController controller = new TokenController(context, key);
-        return new Keyed(
-                        context,
-                        "serviceaccount_tokens_secret",
-                        Tunable.TOKEN_SYNCS,
-                        controller::reconcile)
-                .watch(controller.secrets)
-                .watch(controller.accounts, controller::secretsOf)
-                .start();
+        return new TokenController(context, key).keyed.start();
+    }
+
+    private final class SecretHandler implements Informer.Handler {
+        @Override
+        public void added(KubeObject secret) {
+            keyed.add(secret.key());
+        }
+
+        @Override
+        public void updated(KubeObject before, KubeObject after) {
+            added(after);
+        }
+
+        @Override
+        public void deleted(KubeObject object) {
+            Secret secret = new Secret(object);
+            if (secret.type().equals(TYPE)) {
+                deleted.put(secret.key(), secret);
+                added(secret);
+            }
+        }
     }
 
     private List<String> secretsOf(KubeObject account) {
@@ -67,12 +91,18 @@ public final class TokenController {
 
     private void reconcile(String key) {
         Secret secret = secrets.get(key).map(Secret::new).orElse(null);
+        Secret last = deleted.get(key);
+        if (last != null) {
+            if (secret == null) {
+                unlist(last);
+            }
+            deleted.remove(key, last);
+        }
         if (secret == null || !secret.type().equals(TYPE) || secret.deleting()) {
             return;
         }
         String name = secret.annotation(ACCOUNT_NAME);
-        String uid = secret.annotation(ACCOUNT_UID);
-        Predicate<KubeObject> meant = each -> uid.isEmpty() || uid.equals(each.uid());
+        Predicate<KubeObject> meant = meantBy(secret);
         // The informer of accounts may lag behind that of Secrets, so the server decides.
         KubeObject account =
                 accounts.get(secret.namespace(), name)
@@ -87,6 +117,34 @@ public final class TokenController {
         fill(secret, account);
     }
 
+    private static Predicate<KubeObject> meantBy(Secret secret) {
+        String uid = secret.annotation(ACCOUNT_UID);
+        return account -> uid.isEmpty() || uid.equals(account.uid());
+    }
+
+    private void unlist(Secret secret) {
+        KubeObject account =
+                client.find(
+                                Resource.SERVICE_ACCOUNTS,
+                                secret.namespace(),
+                                secret.annotation(ACCOUNT_NAME))
+                        .filter(meantBy(secret))
+                        .orElse(null);
+        if (account == null) {
+            return;
+        }
+        List<JsonNode> listed = Trees.items(account.tree(), "secrets");
+        List<JsonNode> left =
+                listed.stream()
+                        .filter(each -> !Trees.text(each, "name").equals(secret.name()))
+                        .toList();
+        if (left.size() < listed.size()) {
+            client.update(
+                    Resource.SERVICE_ACCOUNTS,
+                    account.copy().set("secrets", Trees.array().addAll(left)));
+        }
+    }
+
     private void delete(KubeObject secret) {
         client.deleteIfThere(Resource.SECRETS.path(secret), ApiClient.onlyUid(secret.uid()));
     }
@@ -95,16 +153,17 @@ public final class TokenController {
         String ca = rootCa == null ? "" : encoded(rootCa);
         boolean complete =
                 !secret.data("token").isEmpty()
-                        && secret.data("namespace").equals(encoded(secret.namespace()))
-                        && secret.data("ca.crt").equals(ca)
-                        && secret.annotation(ACCOUNT_UID).equals(account.uid());
+                        && !secret.data("namespace").isEmpty()
+                        && (ca.isEmpty() || secret.data("ca.crt").equals(ca));
         if (complete) {
             return;
         }
         ObjectNode tree = secret.copy();
         ObjectNode data = tree.withObjectProperty("data");
         Trees.putUnlessEmpty(data, "ca.crt", ca);
-        data.put("namespace", encoded(secret.namespace()));
+        if (secret.data("namespace").isEmpty()) {
+            data.put("namespace", encoded(secret.namespace()));
+        }
         if (secret.data("token").isEmpty()) {
             data.put("token", encoded(token.sign(account, secret)));
         }

@@ -59,7 +59,12 @@ class TokenControllerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"RSA, 2048, RS256, SHA256withRSA", "EC, 256, ES256, SHA256withECDSAinP1363Format"})
+    @CsvSource({
+        "RSA, 2048, RS256, SHA256withRSA",
+        "EC, 256, ES256, SHA256withECDSAinP1363Format",
+        "EC, 384, ES384, SHA384withECDSAinP1363Format",
+        "EC, 521, ES512, SHA512withECDSAinP1363Format"
+    })
     void signsATokenForASecret(String algorithm, int bits, String name, String signing)
             throws Exception {
         KeyPair keys = keys(algorithm, bits);
@@ -123,7 +128,7 @@ class TokenControllerTest {
                     "the token",
                     () -> !world.get(Resource.SECRETS, "t").text("data", "token").isEmpty());
             String token = data(world, "t", "token");
-            world.edit(Resource.SECRETS, "t", "{data: {ca.crt: null, namespace: eA==}}");
+            world.edit(Resource.SECRETS, "t", "{data: {ca.crt: null, namespace: null}}");
             world.until("the restored data", () -> data(world, "t", "namespace").equals("ns"));
             assertThat(data(world, "t", "ca.crt")).isEqualTo("the CA");
             assertThat(data(world, "t", "token")).isEqualTo(token);
@@ -142,6 +147,25 @@ class TokenControllerTest {
                     "{metadata: {namespace: ns, name: bot, uid: second}}");
             secret(world, "t", ", kubernetes.io/service-account.uid: second");
             world.until("the token", () -> !data(world, "t", "token").isEmpty());
+        }
+    }
+
+    @Test
+    void anAccountNoLongerListsADeletedToken() throws Exception {
+        try (World world = world(keys("EC", 256))) {
+            world.put(
+                    Resource.SERVICE_ACCOUNTS,
+                    "{metadata: {namespace: ns, name: bot}, secrets: [{name: t}, {name: other}]}");
+            secret(world, "t", "");
+            world.start(TokenController::start);
+            world.delete(Resource.SECRETS, "t");
+            world.settle();
+
+            assertThat(
+                            world.get(Resource.SERVICE_ACCOUNTS, "bot")
+                                    .at("secrets")
+                                    .findValuesAsString("name"))
+                    .containsExactly("other");
         }
     }
 }
