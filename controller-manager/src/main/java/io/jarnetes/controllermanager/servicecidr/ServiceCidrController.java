@@ -11,10 +11,12 @@ import io.jarnetes.kubemodel.Condition;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.networking.ServiceCidr;
-import java.net.InetAddress;
+import io.jarnetes.kubemodel.syntax.AddressRange;
+import io.jarnetes.kubemodel.syntax.IpAddress;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Keeps a deleted range until none of its addresses is in use, or another range contains them. */
@@ -22,30 +24,33 @@ public final class ServiceCidrController {
 
     private static final String FINALIZER = "networking.k8s.io/service-cidr-finalizer";
 
+    /** Upstream's delay, in which all API servers stop allocating from a deleted range. */
+    private static final Duration GRACE = Duration.ofSeconds(10);
+
     private final Clock clock;
     private final ApiClient client;
     private final Informer ranges;
     private final Informer addresses;
+    private final Keyed keyed;
 
     private ServiceCidrController(ControllerContext context) {
         this.clock = context.clock();
         this.client = context.client("service-cidrs-controller");
         this.ranges = context.informer(Resource.SERVICE_CIDRS);
         this.addresses = context.informer(Resource.IP_ADDRESSES);
+        this.keyed =
+                new Keyed(context, "ipaddresses", 5, this::reconcile)
+                        .watch(ranges)
+                        .watch(ranges, range -> deleted())
+                        .watch(addresses, address -> deleted());
     }
 
     public static Controller start(ControllerContext context) {
-        ServiceCidrController controller = new ServiceCidrController(context);
-        return new Keyed(context, "ipaddresses", 5, controller::reconcile)
-                .watch(controller.ranges)
-                .watch(
-                        controller.addresses,
-                        address ->
-                                controller.ranges.list().stream()
-                                        .filter(KubeObject::deleting)
-                                        .map(KubeObject::name)
-                                        .toList())
-                .start();
+        return new ServiceCidrController(context).keyed.start();
+    }
+
+    private List<String> deleted() {
+        return ranges.list().stream().filter(KubeObject::deleting).map(KubeObject::name).toList();
     }
 
     private void reconcile(String name) {
@@ -54,6 +59,9 @@ public final class ServiceCidrController {
             return;
         }
         if (range.deleting()) {
+            Duration left =
+                    Duration.between(
+                            clock.instant(), range.deletionTimestamp().orElseThrow().plus(GRACE));
             if (inUse(range)) {
                 ready(
                         range,
@@ -61,7 +69,9 @@ public final class ServiceCidrController {
                         "Terminating",
                         "There are still IPAddresses referencing the ServiceCIDR, please remove"
                                 + " them or create a new ServiceCIDR");
-            } else {
+            } else if (left.isPositive()) {
+                keyed.addAfter(name, left);
+            } else if (range.finalizers().contains(FINALIZER)) {
                 finalizer(range, false);
             }
             return;
@@ -74,45 +84,28 @@ public final class ServiceCidrController {
     }
 
     private boolean inUse(ServiceCidr range) {
-        List<String> own = range.cidrs();
-        List<String> others =
+        List<ServiceCidr> others =
                 ranges.list().stream()
                         .map(ServiceCidr::new)
-                        .filter(other -> !other.name().equals(range.name()) && !other.deleting())
-                        .flatMap(other -> other.cidrs().stream())
+                        .filter(other -> !other.deleting())
                         .toList();
-        Predicate<KubeObject> needed =
-                address ->
-                        own.stream().anyMatch(cidr -> contains(cidr, address.name()))
-                                && others.stream()
-                                        .noneMatch(cidr -> contains(cidr, address.name()));
-        return addresses.list().stream().anyMatch(needed);
+        return addresses.list().stream()
+                .filter(address ->
+                        address.label("ipaddress.kubernetes.io/managed-by")
+                                .equals("ipallocator.k8s.io"))
+                .filter(address -> gives(range, address))
+                .anyMatch(address -> others.stream().noneMatch(other -> gives(other, address)));
     }
 
-    /** Whether an address lies in a range written as {@code address/bits}. */
-    static boolean contains(String cidr, String address) {
-        int slash = cidr.indexOf('/');
-        if (slash < 0) {
-            return false;
-        }
-        byte[] base = InetAddress.ofLiteral(cidr.substring(0, slash)).getAddress();
-        byte[] one = InetAddress.ofLiteral(address).getAddress();
-        int bits = Integer.parseInt(cidr.substring(slash + 1));
-        if (base.length != one.length) {
-            return false;
-        }
-        for (int i = 0; i < bits; i++) {
-            int mask = 0x80 >> (i % 8);
-            if ((base[i / 8] & mask) != (one[i / 8] & mask)) {
-                return false;
-            }
-        }
-        return true;
+    private static boolean gives(ServiceCidr range, KubeObject address) {
+        byte[] ip = IpAddress.bytes(address.name());
+        return ip != null
+                && range.cidrs().stream().anyMatch(cidr -> AddressRange.parse(cidr).gives(ip));
     }
 
     private void finalizer(KubeObject range, boolean wanted) {
         List<String> left =
-                new java.util.ArrayList<>(
+                new ArrayList<>(
                         range.finalizers().stream().filter(f -> !f.equals(FINALIZER)).toList());
         if (wanted) {
             left.add(FINALIZER);
