@@ -8,6 +8,7 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.controllermanager.framework.Settings;
 import io.jarnetes.controllermanager.framework.Tunable;
 import io.jarnetes.kubeclient.component.ComponentFlags;
+import io.jarnetes.net.kubeconfig.KubeConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -92,7 +93,9 @@ public final class KubeControllerManager implements Program {
                         false,
                         "Run each controller with its own service account");
         private final Flag<String> rootCa =
-                file("root-ca-file", "CA certificate by which pods recognize the API server");
+                file(
+                        "root-ca-file",
+                        "CA certificate by which pods recognize the API server; the kubeconfig's by default");
         private final Flag<String> serviceAccountKey =
                 file(
                         "service-account-private-key-file",
@@ -192,14 +195,16 @@ public final class KubeControllerManager implements Program {
         }
 
         ControllerManagerConfig config(Map<String, String> env, Log log) throws IOException {
+            KubeConfig kubeConfig = common.kubeConfig("", env, log);
+            String authority = ComponentFlags.readOptional(rootCa.get());
             return new ControllerManagerConfig(
-                    common.kubeConfig("", env, log),
+                    kubeConfig,
                     common.leaderElection(Map.of()),
                     controllers.get(),
                     credentials.get(),
                     common.serving(log),
                     new Settings(
-                            ComponentFlags.readOptional(rootCa.get()),
+                            authority != null ? authority : kubeConfig.authority(),
                             ComponentFlags.existing(signingCertificate.get()),
                             ComponentFlags.existing(signingKey.get()),
                             signingDuration.get(),

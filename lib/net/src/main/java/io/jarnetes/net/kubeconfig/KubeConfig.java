@@ -119,6 +119,11 @@ public final class KubeConfig {
         return user.certificate().isSet() ? user.certificate().text() : null;
     }
 
+    /** The CA that signs the server's certificate; null for those that the JDK trusts. */
+    public @Nullable String authority() {
+        return cluster.authority().isSet() ? cluster.authority().text() : null;
+    }
+
     /** The same server, without credentials. */
     public KubeConfig anonymous() {
         return as(UserEntry.ANONYMOUS);
