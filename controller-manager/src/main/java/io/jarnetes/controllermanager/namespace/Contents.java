@@ -84,7 +84,7 @@ final class Contents {
                         : "Failed to delete all resource types, "
                                 + deletionFailures.size()
                                 + " remaining: "
-                                + String.join(", ", deletionFailures),
+                                + String.join(", ", deletionFailures.stream().sorted().toList()),
                 "ContentDeleted",
                 "All content successfully deleted, may be waiting on finalization",
                 now);

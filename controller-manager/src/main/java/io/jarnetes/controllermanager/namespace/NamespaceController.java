@@ -167,7 +167,7 @@ public final class NamespaceController {
                 throw e;
             }
             for (KubeObject item : items) {
-                client.delete(path + "/" + item.name(), options);
+                client.deleteIfThere(path + "/" + item.name(), options);
             }
         }
     }

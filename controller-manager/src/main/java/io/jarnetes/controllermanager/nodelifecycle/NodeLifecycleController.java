@@ -316,6 +316,9 @@ public final class NodeLifecycleController {
                 condition = status.withArrayProperty("conditions").addObject().put("type", type);
                 condition.put("lastHeartbeatTime", KubeObject.time(node.creationTimestamp()));
             }
+            if (Trees.text(condition, "status").equals("Unknown")) {
+                continue;
+            }
             condition.put("status", "Unknown");
             condition.put("reason", never ? NEVER_HEARD : UNHEARD);
             condition.put(
@@ -327,7 +330,10 @@ public final class NodeLifecycleController {
         }
         log.info("Node is unresponsive", "node", node.name());
         Node marked = new Node(client.update(Resource.NODES, tree, "status"));
-        events.normal(node, "NodeNotReady", "Node " + node.name() + " status is now: NodeNotReady");
+        if (node.ready()) {
+            events.normal(
+                    node, "NodeNotReady", "Node " + node.name() + " status is now: NodeNotReady");
+        }
         return marked;
     }
 

@@ -130,6 +130,7 @@ public final class TaintEviction {
         if (node == null || tolerated == null) {
             if (caughtUp) {
                 tainted.remove(key);
+                events.normal(pod, "TaintManagerEviction", "Cancelling deletion of Pod " + key);
             }
             return;
         }

@@ -312,4 +312,22 @@ class NodeLifecycleControllerTest {
         world.server().release(Resource.NODES);
         world.until("the eviction", () -> world.get(Resource.PODS, "patient").deleting());
     }
+
+    @Test
+    void removingATaintInTimeCancelsTheEviction() {
+        node("a", "True");
+        pod("patient", "a");
+        world.edit(
+                Resource.PODS,
+                "patient",
+                "{spec: {tolerations: [{operator: Exists, tolerationSeconds: 60}]}}");
+        world.edit(Resource.NODES, "a", "{spec: {taints: [{key: k, effect: NoExecute}]}}");
+        world.start(TaintEviction::start);
+        world.edit(Resource.NODES, "a", "{spec: {taints: null}}");
+        world.advance(Duration.ofMinutes(2));
+
+        assertThat(world.get(Resource.PODS, "patient").deleting()).isFalse();
+        assertThat(world.events())
+                .containsExactly("TaintManagerEviction: Cancelling deletion of Pod ns/patient");
+    }
 }

@@ -128,7 +128,8 @@ public final class Discovery {
             for (JsonNode version : group.path("versions")) {
                 String number = Trees.text(version, "version");
                 if (Trees.text(version, "freshness").equals("Stale")) {
-                    failures.add(name + "/" + number + ": stale GroupVersion discovery");
+                    String stale = name + "/" + number;
+                    failures.add(stale + ": stale GroupVersion discovery: " + stale);
                 }
                 for (JsonNode served : version.path("resources")) {
                     String plural = Trees.text(served, "resource");
