@@ -137,7 +137,7 @@ public final class CertificateControllers {
             approve(object, "Auto approving kubelet client certificate after SubjectAccessReview.");
         } else {
             // Nothing tells us when the role binding that allows it appears.
-            throw ApiException.tryAgain("the requester of " + name + " may not have it approved");
+            throw ApiException.retryLater("the requester of " + name + " may not have it approved");
         }
     }
 

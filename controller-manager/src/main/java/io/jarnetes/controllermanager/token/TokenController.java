@@ -47,7 +47,11 @@ public final class TokenController {
         this.token = new LegacyToken(key);
         this.rootCa = context.settings().rootCa();
         this.keyed =
-                new Keyed(context, "serviceaccount_tokens_secret", Tunable.TOKEN_SYNCS, this::reconcile)
+                new Keyed(
+                                context,
+                                "serviceaccount_tokens_secret",
+                                Tunable.TOKEN_SYNCS,
+                                this::reconcile)
                         .watch(accounts, this::secretsOf);
         secrets.handle(new SecretHandler());
     }

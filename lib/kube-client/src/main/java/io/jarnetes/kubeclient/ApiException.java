@@ -31,11 +31,6 @@ public final class ApiException extends RuntimeException {
                 status);
     }
 
-    /** Makes a work queue retry with a growing delay, without logging an error. */
-    public static ApiException tryAgain(String why) {
-        return new ApiException(0, "", why, Trees.object());
-    }
-
     /** For a request without an answer, or with one that isn't an API object. */
     public static ApiException unreachable(String what, Throwable cause) {
         String detail = cause.getMessage();
