@@ -52,6 +52,29 @@ public final class Keyed implements Controller {
         return this;
     }
 
+    /** As {@link #watch(Informer, Function)}, and also the keys that an update has left behind. */
+    public Keyed watchBoth(Informer informer, Function<KubeObject, Collection<String>> concerned) {
+        informer.handle(
+                new Informer.Handler() {
+                    @Override
+                    public void added(KubeObject object) {
+                        concerned.apply(object).forEach(Keyed.this::addPaced);
+                    }
+
+                    @Override
+                    public void updated(KubeObject before, KubeObject after) {
+                        added(before);
+                        added(after);
+                    }
+
+                    @Override
+                    public void deleted(KubeObject object) {
+                        added(object);
+                    }
+                });
+        return this;
+    }
+
     /**
      * @param size how many objects were read for the key, which determines its {@link Pace}
      */

@@ -8,12 +8,13 @@ import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.objects.storage.PersistentVolume;
 import io.jarnetes.kubemodel.objects.storage.PersistentVolumeClaim;
-import io.jarnetes.kubemodel.parts.PodVolume;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -24,6 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Protection {
 
     private static final String BY_CLAIM = "claim";
+    private static final String BY_CLASS = "volumeAttributesClass";
 
     private final ApiClient client;
     private final Informer objects;
@@ -38,36 +40,48 @@ public final class Protection {
         this.inUse = inUse;
     }
 
-    /** Protects claims; a claim is in use while an unfinished pod mounts it. */
+    /** Protects claims; a claim is in use while a pod on a node mounts it. */
     public static Controller claims(ControllerContext context) {
+        ApiClient client = context.client("pvc-protection-controller");
         Informer claims = context.informer(Resource.PERSISTENT_VOLUME_CLAIMS);
         Informer pods = context.informer(Resource.PODS);
-        pods.index(BY_CLAIM, Protection::claimKeys);
+        pods.index(BY_CLAIM, pod -> new Pod(pod).claimKeys());
+        // The informer may not have seen a pod yet, so only the server can say that there is none.
         Predicate<KubeObject> used =
                 claim ->
-                        pods.byIndex(BY_CLAIM, claim.key()).stream()
-                                .anyMatch(pod -> !new Pod(pod).finished());
+                        anyUses(pods.byIndex(BY_CLAIM, claim.key()), claim)
+                                || anyUses(currentPods(client, claim.namespace()), claim);
         Protection protection =
-                new Protection(
-                        context.client("pvc-protection-controller"),
-                        claims,
-                        "kubernetes.io/pvc-protection",
-                        used);
+                new Protection(client, claims, "kubernetes.io/pvc-protection", used);
         return new Keyed(context, "pvcprotection", 5, protection::reconcile)
                 .watch(claims)
-                .watch(pods, Protection::claimKeys)
+                .watch(pods, pod -> new Pod(pod).claimKeys())
                 .start();
     }
 
-    private static List<String> claimKeys(KubeObject pod) {
-        List<String> keys = new ArrayList<>();
-        for (PodVolume volume : new Pod(pod).volumes()) {
-            String name = volume.claimName();
-            if (!name.isEmpty()) {
-                keys.add(KubeObject.key(pod.namespace(), name));
-            }
-        }
-        return keys;
+    private static List<KubeObject> currentPods(ApiClient client, String namespace) {
+        return Trees.objects(client.get(Resource.PODS.path(namespace)), "items").stream()
+                .map(KubeObject::of)
+                .toList();
+    }
+
+    private static boolean anyUses(List<KubeObject> pods, KubeObject claim) {
+        return pods.stream().anyMatch(pod -> uses(new Pod(pod), claim));
+    }
+
+    /**
+     * A pod that has finished counts too, because its node may still have the volume mounted. The
+     * claim of an ephemeral volume is free once its pod is shut down: a deletion in the foreground
+     * keeps that pod until the claim is gone.
+     */
+    private static boolean uses(Pod pod, KubeObject claim) {
+        boolean shutDown = pod.deleting() && Objects.equals(pod.deletionGracePeriodSeconds(), 0L);
+        return pod.bound()
+                && pod.volumes().stream()
+                        .filter(volume -> volume.claimName(pod).equals(claim.name()))
+                        .anyMatch(volume ->
+                                !volume.ephemeral()
+                                        || (!shutDown && claim.controlledBy(pod.uid())));
     }
 
     /** Protects volumes; a volume is in use while it is bound. */
@@ -87,13 +101,12 @@ public final class Protection {
         Informer classes = context.informer(Resource.VOLUME_ATTRIBUTES_CLASSES);
         Informer volumes = context.informer(Resource.PERSISTENT_VOLUMES);
         Informer claims = context.informer(Resource.PERSISTENT_VOLUME_CLAIMS);
+        volumes.index(BY_CLASS, Protection::classOfVolume);
+        claims.index(BY_CLASS, Protection::classesOfClaim);
         Predicate<KubeObject> used =
                 one ->
-                        PersistentVolume.all(volumes.list()).stream()
-                                        .map(PersistentVolume::volumeAttributesClassName)
-                                        .anyMatch(one.name()::equals)
-                                || PersistentVolumeClaim.all(claims.list()).stream()
-                                        .anyMatch(claim -> names(claim, one.name()));
+                        !volumes.byIndex(BY_CLASS, one.name()).isEmpty()
+                                || !claims.byIndex(BY_CLASS, one.name()).isEmpty();
         Protection protection =
                 new Protection(
                         context.client("volumeattributesclass-protection-controller"),
@@ -102,21 +115,18 @@ public final class Protection {
                         used);
         return new Keyed(context, "vacprotection", 5, protection::reconcile)
                 .watch(classes)
-                .watch(
-                        volumes,
-                        volume -> List.of(new PersistentVolume(volume).volumeAttributesClassName()))
-                .watch(
-                        claims,
-                        claim ->
-                                List.of(
-                                        new PersistentVolumeClaim(claim)
-                                                .volumeAttributesClassName()))
+                .watchBoth(volumes, Protection::classOfVolume)
+                .watchBoth(claims, Protection::classesOfClaim)
                 .start();
     }
 
-    private static boolean names(PersistentVolumeClaim claim, String volumeClass) {
-        return claim.volumeAttributesClassName().equals(volumeClass)
-                || claim.currentVolumeAttributesClassName().equals(volumeClass);
+    private static List<String> classOfVolume(KubeObject volume) {
+        String name = new PersistentVolume(volume).volumeAttributesClassName();
+        return name.isEmpty() ? List.of() : List.of(name);
+    }
+
+    private static List<String> classesOfClaim(KubeObject claim) {
+        return new PersistentVolumeClaim(claim).volumeAttributesClassNames();
     }
 
     private void reconcile(String key) {

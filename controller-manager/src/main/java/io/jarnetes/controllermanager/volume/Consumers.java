@@ -19,7 +19,10 @@ final class Consumers {
         List<String> waiting =
                 pods.list(claim.namespace()).stream()
                         .map(Pod::new)
-                        .filter(pod -> !pod.bound() && mounts(pod, claim.name()))
+                        .filter(pod ->
+                                !pod.bound()
+                                        && pod.active()
+                                        && pod.claimKeys().contains(claim.key()))
                         .map(Pod::name)
                         .sorted()
                         .toList();
@@ -35,9 +38,5 @@ final class Consumers {
                     "waiting for pod%s %s to be scheduled"
                             .formatted(waiting.size() == 1 ? "" : "s", String.join(",", waiting)));
         }
-    }
-
-    private static boolean mounts(Pod pod, String claim) {
-        return pod.volumes().stream().anyMatch(volume -> volume.claimName(pod).equals(claim));
     }
 }

@@ -11,7 +11,6 @@ import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
-import io.jarnetes.kubemodel.OwnerReference;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.parts.PodVolume;
@@ -28,6 +27,8 @@ public final class EphemeralVolumes implements Controller {
     private static final String ACCOUNT = "ephemeral-volume-controller";
     private static final String COMPONENT = "ephemeral_volume";
 
+    private static final String BY_CLAIM = "ephemeralClaim";
+
     private final ApiClient client;
     private final EventRecorder events;
     private final Informer pods;
@@ -39,14 +40,15 @@ public final class EphemeralVolumes implements Controller {
         this.events = context.events(COMPONENT, ACCOUNT);
         this.pods = context.informer(Resource.PODS);
         this.claims = context.informer(Resource.PERSISTENT_VOLUME_CLAIMS);
+        pods.index(BY_CLAIM, EphemeralVolumes::claimKeys);
         this.loop =
                 new Keyed(
                                 context,
                                 "ephemeral_volume",
                                 Tunable.EPHEMERAL_VOLUME_SYNCS,
                                 this::reconcile)
-                        .watch(pods, EphemeralVolumes::keyIfEphemeral)
-                        .watch(claims, EphemeralVolumes::owner);
+                        .watch(pods, EphemeralVolumes::claimKeys)
+                        .watch(claims);
     }
 
     public static Controller start(ControllerContext context) {
@@ -55,28 +57,25 @@ public final class EphemeralVolumes implements Controller {
         return controller;
     }
 
-    private static List<String> keyIfEphemeral(KubeObject pod) {
-        return new Pod(pod).volumes().stream().anyMatch(PodVolume::ephemeral)
-                ? List.of(pod.key())
-                : List.of();
+    private static List<String> claimKeys(KubeObject pod) {
+        return new Pod(pod)
+                .volumes().stream()
+                        .filter(PodVolume::ephemeral)
+                        .map(volume -> claimKey(pod, volume))
+                        .toList();
     }
 
-    /** The pod that owns the claim, so that a claim deleted under its pod is created again. */
-    private static List<String> owner(KubeObject claim) {
-        OwnerReference controller = claim.controller();
-        return controller != null && controller.kind().equals("Pod")
-                ? List.of(KubeObject.key(claim.namespace(), controller.name()))
-                : List.of();
+    private static String claimKey(KubeObject pod, PodVolume volume) {
+        return KubeObject.key(pod.namespace(), volume.claimName(pod));
     }
 
+    /** The key is the claim's, so that its pod is found whoever owns a claim of that name now. */
     private void reconcile(String key) {
-        Pod pod = pods.get(key).map(Pod::new).orElse(null);
-        if (pod == null || pod.deleting()) {
-            return;
-        }
-        for (PodVolume volume : pod.volumes()) {
-            if (volume.ephemeral()) {
-                make(pod, volume);
+        for (Pod pod : Pod.all(pods.byIndex(BY_CLAIM, key))) {
+            for (PodVolume volume : pod.volumes()) {
+                if (!pod.deleting() && volume.ephemeral() && claimKey(pod, volume).equals(key)) {
+                    make(pod, volume);
+                }
             }
         }
     }
@@ -84,15 +83,17 @@ public final class EphemeralVolumes implements Controller {
     private void make(Pod pod, PodVolume volume) {
         String name = volume.claimName(pod);
         KubeObject there = claims.get(pod.namespace(), name).orElse(null);
-        if (there != null && there.controlledBy(pod.uid())) {
+        if (there != null) {
+            if (!there.controlledBy(pod.uid())) {
+                failed(
+                        pod,
+                        volume,
+                        "PVC %s was not created for pod %s (pod is not owner)"
+                                .formatted(there.key(), pod.key()));
+            }
             return;
         }
         try {
-            if (there != null) {
-                throw new IllegalStateException(
-                        "PVC %s/%s was not created for pod %s/%s (pod is not owner)"
-                                .formatted(pod.namespace(), name, pod.namespace(), pod.name()));
-            }
             client.create(
                     Resource.PERSISTENT_VOLUME_CLAIMS,
                     pod.namespace(),
@@ -102,9 +103,6 @@ public final class EphemeralVolumes implements Controller {
                 return;
             }
             failed(pod, volume, "create PVC " + name + ": " + e.getMessage());
-            throw e;
-        } catch (IllegalStateException e) {
-            failed(pod, volume, String.valueOf(e.getMessage()));
             throw e;
         }
     }

@@ -7,6 +7,8 @@ import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Trees;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProtectionTest {
 
@@ -34,6 +36,10 @@ class ProtectionTest {
         world.settle();
         assertThat(world.gone(Resource.PERSISTENT_VOLUME_CLAIMS, "data")).isFalse();
         world.end(world.get(Resource.PODS, "p"), "Succeeded");
+        world.settle();
+        assertThat(world.gone(Resource.PERSISTENT_VOLUME_CLAIMS, "data")).isFalse();
+
+        world.delete(Resource.PODS, "p");
         world.until("gone", () -> world.gone(Resource.PERSISTENT_VOLUME_CLAIMS, "data"));
     }
 
@@ -69,5 +75,89 @@ class ProtectionTest {
         assertThat(world.gone(Resource.PERSISTENT_VOLUMES, "pv")).isFalse();
         world.status(Resource.PERSISTENT_VOLUMES, "pv", "{status: {phase: Released}}");
         world.until("gone", () -> world.gone(Resource.PERSISTENT_VOLUMES, "pv"));
+    }
+
+    private void claim(String name, String metadata) {
+        world.put(
+                Resource.PERSISTENT_VOLUME_CLAIMS,
+                "{metadata: {namespace: ns, name: %s, %s}}".formatted(name, metadata));
+    }
+
+    private void podWithData(String spec) {
+        world.put(
+                Resource.PODS,
+                "{metadata: {namespace: ns, name: p}, spec: {volumes: [{name: v, persistentVolumeClaim: {claimName: data}}], %s}}"
+                        .formatted(spec));
+    }
+
+    private boolean deletes(String claim) {
+        world.delete(Resource.PERSISTENT_VOLUME_CLAIMS, claim);
+        world.settle();
+        return world.gone(Resource.PERSISTENT_VOLUME_CLAIMS, claim);
+    }
+
+    @Test
+    void aPodWithoutANodeKeepsNoClaim() {
+        claim("data", "");
+        podWithData("");
+        world.start(Protection::claims);
+
+        assertThat(deletes("data")).isTrue();
+    }
+
+    @Test
+    void aPodThatTheInformerHasNotSeenKeepsItsClaim() {
+        claim("data", "");
+        world.start(Protection::claims);
+        world.server().hold(Resource.PODS);
+        podWithData("nodeName: a");
+
+        assertThat(deletes("data")).isFalse();
+    }
+
+    @Test
+    void aPodKeepsItsOwnEphemeralClaimUntilItIsShutDown() {
+        world.put(
+                Resource.PODS,
+                "{metadata: {namespace: ns, name: p, uid: pod, finalizers: [a/b]}, spec: {nodeName: a, volumes: [{name: own, ephemeral: {}}, {name: foreign, ephemeral: {}}]}}");
+        claim("p-own", "ownerReferences: [{kind: Pod, name: p, uid: pod, controller: true}]");
+        claim("p-foreign", "");
+        world.start(Protection::claims);
+        assertThat(deletes("p-foreign")).isTrue();
+
+        world.delete(Resource.PODS, "p");
+        assertThat(deletes("p-own")).isFalse();
+
+        world.work();
+        world.until(
+                "the claim to go", () -> world.gone(Resource.PERSISTENT_VOLUME_CLAIMS, "p-own"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    false | spec: {volumeAttributesClassName: %s}
+                    true  | spec: {volumeAttributesClassName: %s}
+                    true  | status: {currentVolumeAttributesClassName: %s}
+                    true  | status: {modifyVolumeStatus: {targetVolumeAttributesClassName: %s}}
+                    """)
+    void anAttributesClassStaysUntilNothingNamesIt(boolean claim, String field) {
+        Resource user = claim ? Resource.PERSISTENT_VOLUME_CLAIMS : Resource.PERSISTENT_VOLUMES;
+        String metadata =
+                claim
+                        ? "{metadata: {namespace: ns, name: x, uid: x}, "
+                        : "{metadata: {name: x, uid: x}, ";
+        world.put(user, metadata + field.formatted("gold") + "}");
+        world.put(Resource.VOLUME_ATTRIBUTES_CLASSES, "{metadata: {name: gold}}");
+        world.start(Protection::volumeClasses);
+        world.delete(Resource.VOLUME_ATTRIBUTES_CLASSES, "gold");
+        world.settle();
+        assertThat(world.gone(Resource.VOLUME_ATTRIBUTES_CLASSES, "gold")).isFalse();
+
+        world.put(user, metadata + field.formatted("silver") + "}");
+        world.until(
+                "the class to go", () -> world.gone(Resource.VOLUME_ATTRIBUTES_CLASSES, "gold"));
     }
 }

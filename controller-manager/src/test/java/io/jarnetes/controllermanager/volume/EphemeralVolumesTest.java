@@ -58,5 +58,9 @@ class EphemeralVolumesTest {
                                         "FailedBinding: ephemeral volume data: PVC ns/p-data was"
                                                 + " not created for pod ns/p (pod is not owner)"));
         assertThat(claim("p-data").controller()).isNull();
+
+        world.delete(Resource.PERSISTENT_VOLUME_CLAIMS, "p-data");
+        world.settle();
+        assertThat(claim("p-data").controlledBy(world.get(Resource.PODS, "p").uid())).isTrue();
     }
 }

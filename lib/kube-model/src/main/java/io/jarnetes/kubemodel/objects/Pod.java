@@ -11,6 +11,7 @@ import io.jarnetes.kubemodel.parts.PreferredNodes;
 import io.jarnetes.kubemodel.parts.TopologySpreadConstraint;
 import io.jarnetes.kubemodel.parts.WeightedPodAffinityTerm;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,18 @@ public final class Pod extends KubeObject {
 
     public List<PodVolume> volumes() {
         return Trees.all(at("spec", "volumes"), PodVolume::new);
+    }
+
+    /** The keys of the claims that it mounts, including those of its ephemeral volumes. */
+    public List<String> claimKeys() {
+        List<String> keys = new ArrayList<>();
+        for (PodVolume volume : volumes()) {
+            String claim = volume.claimName(this);
+            if (!claim.isEmpty()) {
+                keys.add(key(namespace(), claim));
+            }
+        }
+        return keys;
     }
 
     public List<Toleration> tolerations() {

@@ -4,6 +4,7 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.Quantity;
 import java.util.List;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** A claim for a volume. */
@@ -42,8 +43,13 @@ public final class PersistentVolumeClaim extends Storage {
         return !hasSelector() || LabelSelector.of(selector).matches(volume);
     }
 
-    /** The class of the volume as it is now. */
-    public String currentVolumeAttributesClassName() {
-        return text("status", "currentVolumeAttributesClassName");
+    /** The VolumeAttributesClasses that it asks for, has now, and is being changed to. */
+    public List<String> volumeAttributesClassNames() {
+        return Stream.of(
+                        volumeAttributesClassName(),
+                        text("status", "currentVolumeAttributesClassName"),
+                        text("status", "modifyVolumeStatus", "targetVolumeAttributesClassName"))
+                .filter(name -> !name.isEmpty())
+                .toList();
     }
 }
