@@ -1,13 +1,11 @@
 package io.jarnetes.scheduler;
 
 import io.jarnetes.kubemodel.KubeObject;
-import io.jarnetes.kubemodel.objects.storage.PersistentVolume;
-import io.jarnetes.kubemodel.objects.storage.PersistentVolumeClaim;
-import io.jarnetes.kubemodel.objects.storage.StorageClass;
 import io.jarnetes.kubemodel.objects.workloads.PodDisruptionBudget;
 import io.jarnetes.scheduler.framework.NodeInfo;
 import io.jarnetes.scheduler.framework.PodInfo;
 import io.jarnetes.scheduler.framework.Snapshot;
+import io.jarnetes.scheduler.framework.Volumes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,19 +24,16 @@ final class Cache {
     private final Map<String, NodeInfo> nodes = new LinkedHashMap<>();
     private final Map<String, Placed> pods = new HashMap<>();
     private final Map<String, Map<String, String>> namespaces = new HashMap<>();
-    private final Map<String, PersistentVolumeClaim> claims = new HashMap<>();
-    private final Map<String, PersistentVolume> volumes = new HashMap<>();
-    private final Map<String, StorageClass> classes = new HashMap<>();
+    private final VolumeCache volumes = new VolumeCache();
     private final Map<String, PodDisruptionBudget> budgets = new LinkedHashMap<>();
     private @Nullable Snapshot snapshot;
 
-    /**
-     * These parts of a snapshot don't depend on pods; they are reused until something else changes
-     * them.
-     */
+    /** This part of a snapshot doesn't depend on pods, so it is reused. */
     private @Nullable Map<String, Map<String, String>> namespacesNow;
 
-    private Snapshot.@Nullable Volumes storageNow;
+    VolumeCache volumes() {
+        return volumes;
+    }
 
     /** Adds or updates a node. Pods that were seen before their node are counted on it now. */
     synchronized void node(KubeObject node) {
@@ -62,14 +57,31 @@ final class Cache {
         nodes.remove(name);
     }
 
-    /** Adds or updates a bound pod. */
-    synchronized void pod(PodInfo pod) {
-        place(pod, pod.nodeName(), false);
+    synchronized @Nullable NodeInfo find(String name) {
+        return nodes.get(name);
     }
 
-    /** Assumes that a pod runs on a node, because it is about to be bound. */
+    /**
+     * Adds or updates a bound pod.
+     *
+     * @return whether it gives up room: it has become smaller, or was assumed on another node
+     */
+    synchronized boolean pod(PodInfo pod) {
+        Placed before = pods.get(pod.uid());
+        place(pod, pod.nodeName(), false);
+        return before != null
+                && (!before.node().equals(pod.nodeName())
+                        || before.pod().requests().exceeds(pod.requests()));
+    }
+
+    /**
+     * Assumes that a pod runs on a node, because it is about to be bound. A pod that the informer
+     * has shown as bound meanwhile stays.
+     */
     synchronized void assume(PodInfo pod, String node) {
-        place(pod, node, true);
+        if (!has(pod.uid())) {
+            place(pod, node, true);
+        }
     }
 
     /**
@@ -134,29 +146,14 @@ final class Cache {
         namespaces.remove(name);
     }
 
-    /** Adds or updates a claim, volume, storage class or disruption budget. */
-    synchronized void storage(KubeObject object) {
+    synchronized void budget(KubeObject budget) {
         snapshot = null;
-        storageNow = null;
-        String key = object.key();
-        switch (object.kind()) {
-            case "PersistentVolumeClaim" -> claims.put(key, new PersistentVolumeClaim(object));
-            case "PersistentVolume" -> volumes.put(key, new PersistentVolume(object));
-            case "PodDisruptionBudget" -> budgets.put(key, new PodDisruptionBudget(object));
-            default -> classes.put(key, new StorageClass(object));
-        }
+        budgets.put(budget.key(), new PodDisruptionBudget(budget));
     }
 
-    synchronized void storageGone(KubeObject object) {
+    synchronized void budgetGone(KubeObject budget) {
         snapshot = null;
-        storageNow = null;
-        String key = object.key();
-        switch (object.kind()) {
-            case "PersistentVolumeClaim" -> claims.remove(key);
-            case "PersistentVolume" -> volumes.remove(key);
-            case "PodDisruptionBudget" -> budgets.remove(key);
-            default -> classes.remove(key);
-        }
+        budgets.remove(budget.key());
     }
 
     private Map<String, Map<String, String>> namespacesNow() {
@@ -168,25 +165,17 @@ final class Cache {
         return now;
     }
 
-    private Snapshot.Volumes storageNow() {
-        Snapshot.Volumes now = storageNow;
-        if (now == null) {
-            now =
-                    new Snapshot.Volumes(
-                            Map.copyOf(claims), Map.copyOf(volumes), Map.copyOf(classes));
-            storageNow = now;
-        }
-        return now;
-    }
-
+    // The cache of volumes returns the same instance until something changes.
+    @SuppressWarnings("ReferenceEquality")
     synchronized Snapshot snapshot() {
         Snapshot current = snapshot;
-        if (current == null) {
+        Volumes storage = volumes.snapshot();
+        if (current == null || current.volumes() != storage) {
             current =
                     new Snapshot(
                             List.copyOf(nodes.values()),
                             namespacesNow(),
-                            storageNow(),
+                            storage,
                             List.copyOf(budgets.values()),
                             Map.of());
             snapshot = current;

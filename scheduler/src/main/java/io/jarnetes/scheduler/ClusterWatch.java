@@ -8,9 +8,9 @@ import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.scheduler.framework.PodInfo;
+import io.jarnetes.scheduler.framework.Volumes;
 import io.jarnetes.scheduler.queue.Nominator;
 import io.jarnetes.scheduler.queue.SchedulingQueue;
-import java.util.List;
 import java.util.Set;
 
 /** Feeds cache and queue from informers, and decides when waiting pods are worth another try. */
@@ -19,13 +19,8 @@ final class ClusterWatch {
     private static final Set<String> BY_OTHER_PODS =
             Set.of("InterPodAffinity", "PodTopologySpread");
 
-    private static final Set<String> BY_VOLUMES = Set.of("VolumeBinding");
-
-    private static final List<Resource> STORAGE =
-            List.of(
-                    Resource.PERSISTENT_VOLUME_CLAIMS,
-                    Resource.PERSISTENT_VOLUMES,
-                    Resource.STORAGE_CLASSES);
+    private static final Set<String> BY_VOLUMES =
+            Set.of("VolumeBinding", "VolumeRestrictions", "VolumeZone", "NodeVolumeLimits");
 
     private final Cache cache;
     private final SchedulingQueue queue;
@@ -43,8 +38,8 @@ final class ClusterWatch {
     void follow(Informers informers) {
         informers.of(Resource.NODES).handle(new Nodes());
         informers.of(Resource.NAMESPACES).handle(new Namespaces());
-        for (Resource storage : STORAGE) {
-            informers.of(storage).handle(new Storage());
+        for (Resource storage : Volumes.RESOURCES) {
+            informers.of(storage).handle(new Storage(storage));
         }
         informers.of(Resource.POD_DISRUPTION_BUDGETS).handle(new Budgets());
         informers.of(Resource.PODS).handle(new Pods());
@@ -69,16 +64,19 @@ final class ClusterWatch {
                 queue.add(waiting);
             } else {
                 placed(pod);
+                if (pod.bound()) {
+                    queue.moveRefusedBy(BY_OTHER_PODS);
+                }
             }
         }
 
         private void placed(Pod pod) {
             queue.remove(pod.uid());
             denominate(pod);
-            if (pod.finished()) {
+            if (pod.finished() || !pod.bound()) {
                 gone(pod);
-            } else if (pod.bound()) {
-                cache.pod(PodInfo.of(pod));
+            } else if (cache.pod(PodInfo.of(pod))) {
+                queue.move(queued -> true);
             }
         }
 
@@ -124,7 +122,10 @@ final class ClusterWatch {
             }
             boolean bound = !before.bound() && after.bound();
             placed(after);
-            if (bound || !before.labels().equals(after.labels())) {
+            // A pod that is being deleted no longer counts for the spread of others.
+            if (bound
+                    || before.deleting() != after.deleting()
+                    || !before.labels().equals(after.labels())) {
                 queue.moveRefusedBy(BY_OTHER_PODS);
             }
         }
@@ -167,15 +168,22 @@ final class ClusterWatch {
         @Override
         public void deleted(KubeObject node) {
             cache.nodeGone(node.name());
-            queue.moveRefusedBy(BY_OTHER_PODS);
+            // Its domain may be gone, and a pod that waited for room there must look elsewhere.
+            queue.move(queued -> true);
         }
     }
 
     private final class Storage implements Informer.Handler {
 
+        private final Resource resource;
+
+        Storage(Resource resource) {
+            this.resource = resource;
+        }
+
         @Override
         public void added(KubeObject object) {
-            cache.storage(object);
+            cache.volumes().put(resource, object);
             retry();
         }
 
@@ -186,7 +194,7 @@ final class ClusterWatch {
 
         @Override
         public void deleted(KubeObject object) {
-            cache.storageGone(object);
+            cache.volumes().remove(resource, object);
             retry();
         }
 
@@ -203,17 +211,17 @@ final class ClusterWatch {
 
         @Override
         public void added(KubeObject budget) {
-            cache.storage(budget);
+            cache.budget(budget);
         }
 
         @Override
         public void updated(KubeObject before, KubeObject after) {
-            cache.storage(after);
+            cache.budget(after);
         }
 
         @Override
         public void deleted(KubeObject budget) {
-            cache.storageGone(budget);
+            cache.budgetGone(budget);
         }
     }
 
@@ -222,11 +230,15 @@ final class ClusterWatch {
         @Override
         public void added(KubeObject namespace) {
             cache.namespace(namespace);
+            // Affinity terms select namespaces by their labels.
+            queue.moveRefusedBy(BY_OTHER_PODS);
         }
 
         @Override
         public void updated(KubeObject before, KubeObject after) {
-            cache.namespace(after);
+            if (!before.labels().equals(after.labels())) {
+                added(after);
+            }
         }
 
         @Override

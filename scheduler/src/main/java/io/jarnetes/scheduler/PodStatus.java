@@ -3,7 +3,6 @@ package io.jarnetes.scheduler;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
-import io.jarnetes.kubeclient.EventRecorder;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.Condition;
@@ -12,25 +11,25 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Writes the results of scheduling into pods and events. A failed write isn't repeated: the next
- * attempt at the pod writes again.
- */
+/** Writes the results of scheduling into pods and events. Thread-safe. */
 final class PodStatus {
-
-    private static final int LONGEST_NOTE = 1024;
-    private static final String CUT = " ...";
 
     private final ApiClient client;
     private final Informer pods;
-    private final EventRecorder events;
+    private final PodEvents events;
     private final Clock clock;
     private final Log log;
 
-    PodStatus(ApiClient client, Informer pods, EventRecorder events, Clock clock, Log log) {
+    /** The results of our writes that the informer hasn't shown yet, by UID. */
+    private final Map<String, KubeObject> written = new ConcurrentHashMap<>();
+
+    PodStatus(ApiClient client, Informer pods, PodEvents events, Clock clock, Log log) {
         this.client = client;
         this.pods = pods;
         this.events = events;
@@ -42,15 +41,14 @@ final class PodStatus {
      * Records an event, and sets PodScheduled=False unless the pod has that condition already.
      *
      * @param nominated the node reserved for the pod; empty for none, null to keep the present one
+     * @return false if the write has failed
      */
-    void unscheduled(KubeObject seen, String reason, String message, @Nullable String nominated) {
-        events.record(
-                EventRecorder.reference(seen, ""),
-                "Warning",
-                "FailedScheduling",
-                "Scheduling",
-                note(message));
-        Pod pod = new Pod(pods.get(seen.key()).orElse(seen));
+    boolean unscheduled(Pod seen, String reason, String message, @Nullable String nominated) {
+        events.failed(seen, message);
+        Pod pod = latest(seen);
+        if (pod == null || pod.bound()) {
+            return true;
+        }
         Condition before = pod.condition("PodScheduled");
         boolean same =
                 before.isFalse()
@@ -61,16 +59,23 @@ final class PodStatus {
             status = nomination(nominated);
         }
         if (same && status.isEmpty()) {
-            return;
+            return true;
         }
         status.withArrayProperty("conditions").add(condition(pod, before, reason, message));
-        patch(pod, status);
+        return patch(pod, status);
     }
 
-    private static String note(String message) {
-        return message.length() <= LONGEST_NOTE
-                ? message
-                : message.substring(0, LONGEST_NOTE - CUT.length()) + CUT;
+    /** The newest state of the pod that we know; null if it is gone. */
+    private @Nullable Pod latest(KubeObject seen) {
+        KubeObject own = written.get(seen.uid());
+        return pods.get(seen.key())
+                .filter(known -> known.uid().equals(seen.uid()))
+                .map(known ->
+                        new Pod(
+                                own != null && own.newerThan(known.resourceVersion())
+                                        ? own
+                                        : known))
+                .orElse(null);
     }
 
     private ObjectNode condition(KubeObject pod, Condition before, String reason, String message) {
@@ -102,27 +107,36 @@ final class PodStatus {
                 : status.put("nominatedNodeName", node);
     }
 
-    /** Sets a condition on a victim that says why it is evicted. */
-    void disrupted(KubeObject victim, String schedulerName) {
-        ObjectNode status = Trees.object();
-        status.withArrayProperty("conditions")
-                .add(
-                        Condition.disruptionTarget(
-                                clock.instant(),
-                                "PreemptionByScheduler",
-                                schedulerName
-                                        + ": preempting to accommodate a higher priority pod"));
-        patch(victim, status);
+    /**
+     * Sets a condition on a victim that says why it is evicted.
+     *
+     * @return false if the write has failed
+     */
+    boolean disrupted(KubeObject victim, String schedulerName) {
+        ObjectNode condition =
+                Condition.disruptionTarget(
+                        clock.instant(),
+                        "PreemptionByScheduler",
+                        schedulerName + ": preempting to accommodate a higher priority pod");
+        if (victim.generation() > 0) {
+            condition.put("observedGeneration", victim.generation());
+        }
+        return patch(victim, Json.of("conditions", List.of(condition)));
     }
 
-    private void patch(KubeObject pod, ObjectNode status) {
+    private boolean patch(KubeObject pod, ObjectNode status) {
         try {
-            client.patch(
-                    Resource.PODS.path(pod, "status"),
-                    ApiClient.Patch.STRATEGIC,
-                    Json.of("metadata", Json.of("uid", pod.uid()), "status", status));
+            KubeObject result =
+                    client.patch(
+                            Resource.PODS.path(pod, "status"),
+                            ApiClient.Patch.STRATEGIC,
+                            Json.of("metadata", Json.of("uid", pod.uid()), "status", status));
+            written.put(pod.uid(), result);
+            written.values().removeIf(each -> pods.reached(each.resourceVersion()));
+            return true;
         } catch (ApiException e) {
             log.debug("Error updating pod", "pod", pod.key(), "err", e.getMessage());
+            return e.notFound();
         }
     }
 }

@@ -47,7 +47,7 @@ public final class Scheduler implements AutoCloseable {
     private final Informers informers;
     private final Cache cache = new Cache();
     private final SchedulingQueue queue;
-    private final EventRecorder events;
+    private final PodEvents events;
     private final EventRecorder elections;
     private final @Nullable ServingEndpoint serving;
 
@@ -72,14 +72,17 @@ public final class Scheduler implements AutoCloseable {
                         System::nanoTime);
         this.attempts = new SchedulerMetrics(metrics, queue);
         this.events =
-                new EventRecorder(
-                        client.withOwnLimit(),
-                        EventRecorder.Style.EVENTS_V1,
-                        config.profiles().getFirst().schedulerName(),
-                        config.host(),
-                        clock,
-                        log,
-                        supervisor);
+                new PodEvents(
+                        config.profiles(),
+                        name ->
+                                new EventRecorder(
+                                        client.withOwnLimit(),
+                                        EventRecorder.Style.EVENTS_V1,
+                                        name,
+                                        config.host(),
+                                        clock,
+                                        log,
+                                        supervisor));
         // Upstream uses the older Event API for leader election.
         this.elections =
                 new EventRecorder(

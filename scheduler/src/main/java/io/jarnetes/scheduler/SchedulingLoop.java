@@ -4,7 +4,6 @@ import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
-import io.jarnetes.kubeclient.EventRecorder;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.StoppedException;
 import io.jarnetes.kubeclient.Tasks;
@@ -48,7 +47,7 @@ final class SchedulingLoop implements Runnable {
     private final SchedulingQueue queue;
     private final Nominator nominator;
     private final Map<String, Profile> profiles;
-    private final EventRecorder events;
+    private final PodEvents events;
     private final SchedulerMetrics metrics;
     private final RandomGenerator random;
     private final Log log;
@@ -62,7 +61,7 @@ final class SchedulingLoop implements Runnable {
             SchedulingQueue queue,
             Nominator nominator,
             Map<String, Profile> profiles,
-            EventRecorder events,
+            PodEvents events,
             SchedulerMetrics metrics,
             RandomGenerator random,
             Clock clock,
@@ -71,7 +70,7 @@ final class SchedulingLoop implements Runnable {
         this.client = client;
         this.bindings = Tasks.of("bindings", supervisor);
         this.binder = new Binder(client.withOwnLimit(), bindings);
-        this.volumes = new VolumeBinder(client, bindings);
+        this.volumes = new VolumeBinder(client, cache, bindings);
         this.status = new PodStatus(client, pods, events, clock, log);
         this.pods = pods;
         this.cache = cache;
@@ -137,8 +136,9 @@ final class SchedulingLoop implements Runnable {
                 // the reservation.
                 queue.move(other -> other.pod().priority() <= pod.priority());
             }
-            List<VolumeBinding.Choice> claims = VolumeBinding.unbound(pod, node, cluster);
-            bindings.start(() -> bind(queued, node.name(), claims, profile));
+            VolumeBinder.Plan plan =
+                    volumes.assume(pod, node.name(), VolumeBinding.unbound(pod, node, cluster));
+            bindings.start(() -> bind(queued, plan, profile));
             return;
         }
         preempt(queued, placement.diagnosis(), profile, cluster);
@@ -155,26 +155,24 @@ final class SchedulingLoop implements Runnable {
             message += " " + NO_CLAIMS + preemption.message();
         }
         String nominated = node == null ? "" : node.name();
-        refuse(queued, diagnosis.plugins(), message, preemption.tried() ? nominated : null);
-        if (node != null) {
-            evict(pod, node.name(), preemption.victims());
+        boolean tried = preemption.tried() && !diagnosis.refused();
+        refuse(queued, diagnosis.plugins(), message, tried ? nominated : null);
+        if (node != null && !evict(pod, node.name(), preemption.victims())) {
+            queue.erred(pod.uid());
         }
     }
 
-    private void bind(
-            QueuedPod queued, String node, List<VolumeBinding.Choice> claims, Profile profile) {
+    private void bind(QueuedPod queued, VolumeBinder.Plan plan, Profile profile) {
         PodInfo pod = queued.pod();
+        String node = plan.node();
         boolean bound = false;
         try {
-            if (!claims.isEmpty() && !pod.nominatedNode().equals(node)) {
-                // Binding volumes takes a while, so tell others already where the pod is going.
-                status.nominate(pod.pod(), node);
-            }
-            for (VolumeBinding.Choice claim : claims) {
-                volumes.choose(claim, node);
-            }
-            for (VolumeBinding.Choice claim : claims) {
-                volumes.await(claim.claim(), profile.limits().binding());
+            if (!plan.choices().isEmpty()) {
+                if (!pod.nominatedNode().equals(node)) {
+                    // Binding volumes takes a while, so tell others already where the pod is going.
+                    status.nominate(pod.pod(), node);
+                }
+                volumes.bind(plan, profile.limits().binding());
             }
             bound = true;
             String actual = binder.bind(pod, node);
@@ -182,25 +180,21 @@ final class SchedulingLoop implements Runnable {
             if (!actual.equals(node)) {
                 metrics.failed(queued);
                 cache.moved(pod, actual);
+                queue.move(other -> true);
                 return;
             }
             metrics.scheduled(queued);
-            events.record(
-                    EventRecorder.reference(pod.pod(), ""),
-                    "Normal",
-                    "Scheduled",
-                    "Binding",
-                    "Successfully assigned " + pod.key() + " to " + node);
+            events.scheduled(pod.pod(), node);
         } catch (StoppedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
             metrics.failed(queued);
             cache.forget(pod.uid());
-            if (e instanceof ApiException refused && refused.notFound()) {
+            if (bound && e instanceof ApiException refused && refused.notFound()) {
                 queue.done(pod.uid());
-                return;
+            } else {
+                unbound(queued, bound, String.valueOf(e.getMessage()));
             }
-            unbound(queued, bound, String.valueOf(e.getMessage()));
             queue.move(other -> true);
         }
     }
@@ -217,8 +211,9 @@ final class SchedulingLoop implements Runnable {
                         ? "running Bind plugin \"DefaultBinder\": " + error
                         : "running PreBind plugin \"VolumeBinding\": " + error;
         log.error("Error scheduling pod; retrying", "pod", pod.key(), "err", message);
-        queue.failed(queued, true);
         status.unscheduled(pod.pod(), "SchedulerError", message, "");
+        // Only now, or that write could overwrite the result of the next attempt.
+        queue.failed(queued, true);
     }
 
     /**
@@ -232,36 +227,44 @@ final class SchedulingLoop implements Runnable {
         metrics.unschedulable(queued);
         queue.failed(queued.refused(plugins), false);
         nominator.nominate(pod, nominated == null ? pod.nominatedNode() : nominated);
-        status.unscheduled(pod.pod(), "Unschedulable", message, nominated);
+        if (!status.unscheduled(pod.pod(), "Unschedulable", message, nominated)) {
+            queue.erred(pod.uid());
+        }
     }
 
     /**
      * Deletes the victims; once they are gone, the pod is tried again. Pods of lower priority lose
      * their reservation of this node, because they may no longer fit, and look for another one.
+     *
+     * @return false if a victim couldn't be deleted
      */
-    private void evict(PodInfo pod, String node, List<PodInfo> all) {
+    private boolean evict(PodInfo pod, String node, List<PodInfo> all) {
         List<PodInfo> victims = all.stream().filter(victim -> !victim.pod().deleting()).toList();
         if (victims.isEmpty()) {
-            return;
+            return true;
         }
         for (PodInfo other : nominator.byNode().getOrDefault(node, List.of())) {
             if (other.priority() < pod.priority() && !other.nominatedNode().isEmpty()) {
                 status.nominate(other.pod(), "");
             }
         }
-        for (PodInfo victim : victims) {
+        return victims.stream().allMatch(victim -> evict(victim, pod, node));
+    }
+
+    private boolean evict(PodInfo victim, PodInfo pod, String node) {
+        boolean deleted = !volumes.preempt(victim.uid());
+        if (deleted) {
+            if (!status.disrupted(victim.pod(), pod.pod().schedulerName())) {
+                return false;
+            }
             try {
-                status.disrupted(victim.pod(), pod.pod().schedulerName());
                 client.delete(Resource.PODS.path(victim.pod()), ApiClient.onlyUid(victim.uid()));
-                events.record(
-                        EventRecorder.reference(victim.pod(), ""),
-                        "Normal",
-                        "Preempted",
-                        "Preempting",
-                        "Preempted by pod " + pod.uid() + " on node " + node);
             } catch (ApiException e) {
                 log.debug("Error evicting", "pod", victim.key(), "err", e.getMessage());
+                return e.notFound();
             }
         }
+        events.preempted(victim.pod(), pod.pod(), node, deleted);
+        return true;
     }
 }

@@ -11,6 +11,7 @@ import io.jarnetes.scheduler.framework.NodeInfo;
 import io.jarnetes.scheduler.framework.PodInfo;
 import io.jarnetes.scheduler.framework.Profile;
 import io.jarnetes.scheduler.framework.Snapshot;
+import io.jarnetes.scheduler.framework.Volumes;
 import io.jarnetes.scheduler.plugins.DefaultPlugins;
 import java.time.Duration;
 import java.util.HashSet;
@@ -112,7 +113,7 @@ class PreemptionTest {
                 new Snapshot(
                         List.of(nodes),
                         Map.of(),
-                        Snapshot.Volumes.NONE,
+                        Volumes.NONE,
                         PodDisruptionBudget.all(budgets),
                         Map.of());
         Profile.Placement placement = profile.place(pod, cluster, 0, new SplittableRandom(1));

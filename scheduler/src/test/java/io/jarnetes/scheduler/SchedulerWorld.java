@@ -84,6 +84,23 @@ final class SchedulerWorld extends FakeCluster {
                                                 .formatted(name, cpu, more))));
     }
 
+    /** Stores an object, written as YAML in flow style. */
+    void put(Resource resource, String yaml) {
+        store().put(resource, KubeObject.of(TestObjects.yaml(yaml)));
+    }
+
+    KubeObject get(Resource resource, String name) {
+        return store().get(resource, resource.namespaced() ? "ns" : "", name);
+    }
+
+    /** Applies YAML to an object as a merge patch, its status included, and settles. */
+    void edit(Resource resource, String name, String yaml) {
+        synchronized (store()) {
+            store().put(resource, TestObjects.merged(get(resource, name), TestObjects.yaml(yaml)));
+        }
+        settle();
+    }
+
     KubeObject pod(String name) {
         return store().get(Resource.PODS, "ns", name);
     }

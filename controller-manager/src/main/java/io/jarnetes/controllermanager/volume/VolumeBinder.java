@@ -9,18 +9,22 @@ import io.jarnetes.kubeclient.EventRecorder;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.VolumeRules;
 import io.jarnetes.kubeclient.informers.Informer;
+import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.storage.PersistentVolume;
 import io.jarnetes.kubemodel.objects.storage.PersistentVolumeClaim;
 import io.jarnetes.kubemodel.objects.storage.StorageClass;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Binds claims to existing volumes, and asks provisioners for new ones. Binding takes two writes:
+ * Binds claims to existing volumes, and asks provisioners for new ones. Binding has two halves:
  * first the volume names the claim, then the claim names the volume. After a crash in between, the
  * next reconcile completes it.
  */
@@ -30,8 +34,10 @@ public final class VolumeBinder implements Controller {
     private static final String COMPONENT = "persistentvolume-controller";
     private static final String BETA_PROVISIONER = "volume.beta.kubernetes.io/storage-provisioner";
 
-    /** The prefix of provisioners that were once built into upstream; none is left. */
-    private static final String IN_TREE = "kubernetes.io/";
+    private static final String PRE_RESIZE_CAPACITY =
+            "volume.alpha.kubernetes.io/pre-resize-capacity";
+    private static final String CURRENT_ATTRIBUTES = "currentVolumeAttributesClassName";
+    private static final String BY_CLAIM = "claim";
 
     private final ApiClient client;
     private final EventRecorder events;
@@ -39,6 +45,7 @@ public final class VolumeBinder implements Controller {
     private final Informer volumes;
     private final Informer classes;
     private final Consumers consumers;
+    private final VolumePhases phases;
     private final Keyed claimLoop;
     private final Keyed volumeLoop;
     private final Duration period;
@@ -54,13 +61,15 @@ public final class VolumeBinder implements Controller {
         this.classes = context.informer(Resource.STORAGE_CLASSES);
         Informer pods = context.informer(Resource.PODS);
         this.consumers = new Consumers(pods);
+        this.phases = new VolumePhases(client, events, volumes, claims);
+        volumes.index(BY_CLAIM, volume -> List.of(new PersistentVolume(volume).claimKey()));
         // One worker, so that two claims can't take the same volume.
         this.claimLoop =
                 new Keyed(context, "claims", 1, this::claim)
                         .watch(claims)
-                        .watch(volumes, volume -> pending())
+                        .watch(volumes, this::concerned)
                         .watch(classes, storageClass -> pending());
-        VolumePhases phases = new VolumePhases(client, events, volumes, claims, this::claimAgain);
+
         this.volumeLoop =
                 new Keyed(context, "volumes", 1, phases::reconcile)
                         .watch(volumes)
@@ -76,8 +85,13 @@ public final class VolumeBinder implements Controller {
         return binder;
     }
 
-    private void claimAgain(String key) {
-        claimLoop.add(key);
+    /** The claims that name a volume, and those that may want it. */
+    private List<String> concerned(KubeObject volume) {
+        return Stream.concat(
+                        claims.byIndex(VolumePhases.BY_VOLUME, volume.name()).stream()
+                                .map(KubeObject::key),
+                        pending().stream())
+                .toList();
     }
 
     private List<String> pending() {
@@ -88,13 +102,16 @@ public final class VolumeBinder implements Controller {
     }
 
     private void claim(String key) {
+        // A volume may name a claim that doesn't name it. No handler of claims can look it up,
+        // because the handler of volumes takes the two informers' locks in the opposite order.
+        volumes.byIndex(BY_CLAIM, key).forEach(volume -> volumeLoop.add(volume.name()));
         PersistentVolumeClaim claim = claims.get(key).map(PersistentVolumeClaim::new).orElse(null);
-        if (claim == null || claim.deleting()) {
+        if (claim == null) {
             return;
         }
         String name = claim.volumeName();
         PersistentVolume volume = volumes.get(name).map(PersistentVolume::new).orElse(null);
-        if (!claim.annotation(VolumeRules.BIND_COMPLETED).isEmpty()) {
+        if (claim.annotated(VolumeRules.BIND_COMPLETED)) {
             keep(claim, volume);
         } else if (!name.isEmpty()) {
             bindTo(claim, volume);
@@ -125,7 +142,7 @@ public final class VolumeBinder implements Controller {
         }
         claimLoop.addAfter(claim.key(), period);
         String className = claim.className();
-        if (late && claim.annotation(VolumeRules.SELECTED_NODE).isEmpty()) {
+        if (late && !claim.annotated(VolumeRules.SELECTED_NODE)) {
             consumers.explain(claim, events);
         } else if (className.isEmpty()) {
             events.normal(
@@ -145,13 +162,13 @@ public final class VolumeBinder implements Controller {
     }
 
     /** Asks the provisioner for a volume by the annotation that it waits for. */
-    private void provision(PersistentVolumeClaim claim, String provisioner) {
+    private void provision(PersistentVolumeClaim claim, String plugin) {
         if (!provisioning) {
             return;
         }
-        if (provisioner.startsWith(IN_TREE)) {
-            events.warning(
-                    claim, "ProvisioningFailed", "no volume plugin matched name: " + provisioner);
+        String provisioner = InTreePlugins.external(plugin).orElse(null);
+        if (provisioner == null) {
+            events.warning(claim, "ProvisioningFailed", InTreePlugins.unknown(plugin));
             return;
         }
         KubeObject asked = claim;
@@ -212,17 +229,27 @@ public final class VolumeBinder implements Controller {
         if (!volume.className().equals(claim.className())) {
             return "storageClassName does not match";
         }
+        if (!volume.volumeAttributesClassName().equals(claim.volumeAttributesClassName())) {
+            return "volumeAttributesClassName does not match";
+        }
         if (!volume.volumeMode().equals(claim.volumeMode())) {
             return "incompatible volumeMode";
-        }
-        if (!volume.holds(claim)) {
-            return "volumeAttributesClassName does not match";
         }
         return volume.offersModes(claim) ? "" : "incompatible accessMode";
     }
 
     /** Keeps a claim bound that was bound once, or marks it as lost with its volume. */
-    private void keep(PersistentVolumeClaim claim, @Nullable PersistentVolume volume) {
+    private void keep(PersistentVolumeClaim claim, @Nullable PersistentVolume known) {
+        PersistentVolume volume = known;
+        if (!belongs(known, claim)
+                && !claim.phase().equals("Lost")
+                && !claim.volumeName().isEmpty()) {
+            // The informer may not even have seen our own half of the binding yet.
+            volume =
+                    client.find(Resource.PERSISTENT_VOLUMES, "", claim.volumeName())
+                            .map(PersistentVolume::new)
+                            .orElse(null);
+        }
         if (volume == null) {
             lost(
                     claim,
@@ -232,7 +259,7 @@ public final class VolumeBinder implements Controller {
                                     + " volume is lost!"
                             : "Bound claim has lost its PersistentVolume. Data on the volume is"
                                     + " lost!");
-        } else if (!volume.claimed() || volume.claimUid().equals(claim.uid())) {
+        } else if (belongs(volume, claim)) {
             bind(claim, volume);
         } else {
             lost(
@@ -240,6 +267,10 @@ public final class VolumeBinder implements Controller {
                     "ClaimMisbound",
                     "Two claims are bound to the same volume, this one is bound incorrectly");
         }
+    }
+
+    private static boolean belongs(@Nullable PersistentVolume volume, PersistentVolumeClaim claim) {
+        return volume != null && (!volume.claimed() || volume.claimUid().equals(claim.uid()));
     }
 
     private void lost(PersistentVolumeClaim claim, String reason, String message) {
@@ -250,10 +281,17 @@ public final class VolumeBinder implements Controller {
     }
 
     private void bind(PersistentVolumeClaim claim, PersistentVolume volume) {
-        PersistentVolume reserved = VolumeRules.reserve(client, volume, claim);
+        PersistentVolume reserved =
+                VolumeRules.reserved(volume, claim)
+                        .map(tree ->
+                                new PersistentVolume(
+                                        client.update(Resource.PERSISTENT_VOLUMES, tree)))
+                        .orElse(volume);
+        // Only this phase protects a volume from deletion, so it comes before the claim's.
+        phases.phase(reserved, "Bound", "");
         PersistentVolumeClaim named = claim;
         boolean ours = !claim.volumeName().equals(volume.name());
-        if (ours || claim.annotation(VolumeRules.BIND_COMPLETED).isEmpty()) {
+        if (ours || !claim.annotated(VolumeRules.BIND_COMPLETED)) {
             ObjectNode tree = claim.copy();
             tree.withObjectProperty("spec").put("volumeName", volume.name());
             ObjectNode annotations =
@@ -275,22 +313,29 @@ public final class VolumeBinder implements Controller {
      */
     private void status(
             PersistentVolumeClaim claim, String phase, @Nullable PersistentVolume volume) {
-        ObjectNode tree = claim.copy();
-        ObjectNode status = tree.withObjectProperty("status");
-        boolean changed = !claim.phase().equals(phase);
-        status.put("phase", phase);
+        ObjectNode status = claim.copyOfStatus().put("phase", phase);
         if (volume == null) {
-            changed |= status.remove("accessModes") != null;
-            changed |= status.remove("capacity") != null;
-        } else if (changed) {
+            status.remove(List.of("accessModes", "capacity", CURRENT_ATTRIBUTES));
+        } else {
             status.set("accessModes", volume.accessModeTrees().deepCopy());
-            status.set("capacity", volume.capacity().deepCopy());
-            String attributes = volume.volumeAttributesClassName();
-            Trees.putUnlessEmpty(status, "currentVolumeAttributesClassName", attributes);
+            if (!claim.bound()) {
+                status.set("capacity", capacity(volume));
+            }
+            if (claim.phase().equals("Pending")) {
+                Trees.putUnlessEmpty(
+                        status, CURRENT_ATTRIBUTES, volume.volumeAttributesClassName());
+            }
         }
-        if (changed) {
-            client.update(Resource.PERSISTENT_VOLUME_CLAIMS, tree, "status");
-        }
+        client.updateStatus(Resource.PERSISTENT_VOLUME_CLAIMS, claim, status);
+    }
+
+    /** A volume whose file system is still to be expanded offers only its former size. */
+    private static JsonNode capacity(PersistentVolume volume) {
+        Quantity former =
+                Quantity.at(volume.tree(), "metadata", "annotations", PRE_RESIZE_CAPACITY);
+        return former.value().signum() == 0
+                ? volume.capacity().deepCopy()
+                : Json.of("storage", former.text());
     }
 
     @Override

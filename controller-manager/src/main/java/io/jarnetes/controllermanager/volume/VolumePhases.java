@@ -7,66 +7,88 @@ import io.jarnetes.kubeclient.VolumeRules;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.objects.storage.PersistentVolume;
 import io.jarnetes.kubemodel.objects.storage.PersistentVolumeClaim;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Keeps the phase of volumes, and applies the reclaim policy of released ones. */
 final class VolumePhases {
 
-    private static final String IN_TREE = "kubernetes.io/";
+    /** The index of claims by the volume that they name. */
+    static final String BY_VOLUME = "volume";
 
-    /** The only directories that upstream's host path plugin would delete. */
-    private static final String DELETABLE = "/tmp/";
+    private static final String MIGRATED_TO = "pv.kubernetes.io/migrated-to";
 
     private final ApiClient client;
     private final EventRecorder events;
     private final Informer volumes;
     private final Informer claims;
-    private final Consumer<String> claimAgain;
 
-    /**
-     * @param claimAgain reconciles the claim with this key, which completes its binding
-     */
-    VolumePhases(
-            ApiClient client,
-            EventRecorder events,
-            Informer volumes,
-            Informer claims,
-            Consumer<String> claimAgain) {
+    VolumePhases(ApiClient client, EventRecorder events, Informer volumes, Informer claims) {
         this.client = client;
         this.events = events;
         this.volumes = volumes;
         this.claims = claims;
-        this.claimAgain = claimAgain;
+        claims.index(BY_VOLUME, claim -> List.of(new PersistentVolumeClaim(claim).volumeName()));
     }
 
     void reconcile(String name) {
-        PersistentVolume volume = volumes.get(name).map(PersistentVolume::new).orElse(null);
+        PersistentVolume volume =
+                volumes.get(name).map(PersistentVolume::new).map(this::migrated).orElse(null);
         if (volume == null) {
             return;
         }
         String uid = volume.claimUid();
         if (uid.isEmpty()) {
-            phase(volume, "Available", "");
+            // A volume that has only lost its claimRef is bound again, so don't offer its data.
+            if (volume.claimed() || !hasBoundClaim(name)) {
+                phase(volume, "Available", "");
+            }
             return;
         }
         PersistentVolumeClaim claim = claim(volume, uid).orElse(null);
-        String bound = claim == null ? "" : claim.volumeName();
         if (claim == null) {
             release(volume);
-        } else if (bound.equals(name)) {
+        } else if (claim.volumeName().equals(name)) {
             phase(volume, "Bound", "");
-        } else if (bound.isEmpty()) {
-            // The volume was just provisioned, so the claim's half of the binding is missing.
-            claimAgain.accept(claim.key());
-        } else if (volume.annotation(VolumeRules.PROVISIONED_BY).isEmpty()
-                || !volume.reclaimPolicy().equals("Delete")) {
-            unbind(volume);
-        } else {
+        } else if (claim.volumeName().isEmpty()) {
+            explainModes(volume, claim);
+        } else if (volume.annotated(VolumeRules.PROVISIONED_BY)
+                && volume.reclaimPolicy().equals("Delete")) {
             release(volume);
+        } else {
+            unbind(volume);
         }
+    }
+
+    /** Names the CSI driver that looks after a volume of a former in-tree plugin. */
+    private PersistentVolume migrated(PersistentVolume volume) {
+        String driver =
+                InTreePlugins.driver(volume.annotation(VolumeRules.PROVISIONED_BY)).orElse("");
+        if (driver.isEmpty() || volume.annotation(MIGRATED_TO).equals(driver)) {
+            return volume;
+        }
+        ObjectNode tree = volume.copy();
+        tree.withObjectProperty("metadata")
+                .withObjectProperty("annotations")
+                .put(MIGRATED_TO, driver);
+        return new PersistentVolume(client.update(Resource.PERSISTENT_VOLUMES, tree));
+    }
+
+    private boolean hasBoundClaim(String volume) {
+        return PersistentVolumeClaim.all(claims.byIndex(BY_VOLUME, volume)).stream()
+                .anyMatch(VolumeRules::completed);
+    }
+
+    /** The claim's half of the binding is missing. It never comes if the modes differ. */
+    private void explainModes(PersistentVolume volume, PersistentVolumeClaim claim) {
+        if (volume.volumeMode().equals(claim.volumeMode())) {
+            return;
+        }
+        String message =
+                "Cannot bind PersistentVolume %sto requested PersistentVolumeClaim %sdue to incompatible volumeMode.";
+        events.warning(volume, "VolumeMismatch", message.formatted("", '"' + claim.name() + "\" "));
+        events.warning(claim, "VolumeMismatch", message.formatted('"' + volume.name() + "\" ", ""));
     }
 
     /**
@@ -94,42 +116,24 @@ final class VolumePhases {
 
     private void release(PersistentVolume volume) {
         PersistentVolume released = isOver(volume) ? volume : phase(volume, "Released", "");
-        if (volume.reclaimPolicy().equals("Delete") && !released.deleting()) {
-            delete(released);
-        }
-    }
-
-    /**
-     * Deletes a released volume, unless an external provisioner created it, which then deletes it.
-     */
-    private void delete(PersistentVolume volume) {
-        String provisioner = volume.annotation(VolumeRules.PROVISIONED_BY);
-        boolean external = !provisioner.isEmpty() && !provisioner.startsWith(IN_TREE);
-        if (external || volume.hasDriver()) {
+        if (released.deleting() || !released.annotation(MIGRATED_TO).isEmpty()) {
             return;
         }
-        String refusal = refusal(volume);
-        if (refusal == null) {
-            client.deleteIfThere(
-                    Resource.PERSISTENT_VOLUMES.path(volume), ApiClient.onlyUid(volume.uid()));
-        } else if (!volume.phase().equals("Failed")) {
-            events.warning(phase(volume, "Failed", refusal), "VolumeFailedDelete", refusal);
+        if (released.reclaimPolicy().equals("Recycle")) {
+            fail(released, "VolumeFailedRecycle", "No recycler plugin found for the volume!");
+        } else if (released.reclaimPolicy().equals("Delete")
+                && !InTreePlugins.deletedExternally(released)) {
+            InTreePlugins.refusalToDelete(released)
+                    .ifPresentOrElse(
+                            refusal -> fail(released, "VolumeFailedDelete", refusal),
+                            () -> VolumeRules.delete(client, released));
         }
     }
 
-    /**
-     * Upstream's reason not to delete a volume; null if it can be deleted. We never delete files.
-     */
-    private static @Nullable String refusal(PersistentVolume volume) {
-        String path = volume.hostPath();
-        if (path.isEmpty()) {
-            return "error getting deleter volume plugin for volume \"%s\": no deletable volume plugin matched"
-                    .formatted(volume.name());
+    private void fail(PersistentVolume volume, String reason, String message) {
+        if (!volume.phase().equals("Failed")) {
+            events.warning(phase(volume, "Failed", message), reason, message);
         }
-        int start = path.indexOf(DELETABLE);
-        return start >= 0 && path.length() > start + DELETABLE.length()
-                ? null
-                : "host_path deleter only supports /tmp/.+ but received provided " + path;
     }
 
     /**
@@ -138,7 +142,7 @@ final class VolumePhases {
      */
     private void unbind(PersistentVolume volume) {
         ObjectNode tree = volume.copy();
-        if (volume.annotation(VolumeRules.BOUND_BY_CONTROLLER).isEmpty()) {
+        if (!volume.annotated(VolumeRules.BOUND_BY_CONTROLLER)) {
             tree.withObjectProperty("spec").withObjectProperty("claimRef").remove("uid");
         } else {
             tree.withObjectProperty("spec").remove("claimRef");
@@ -152,7 +156,7 @@ final class VolumePhases {
                 "");
     }
 
-    private PersistentVolume phase(PersistentVolume volume, String phase, String message) {
+    PersistentVolume phase(PersistentVolume volume, String phase, String message) {
         if (volume.phase().equals(phase)) {
             return volume;
         }

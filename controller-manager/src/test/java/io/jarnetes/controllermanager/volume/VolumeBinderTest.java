@@ -122,6 +122,9 @@ class VolumeBinderTest {
                 Resource.PODS,
                 "{metadata: {namespace: ns, name: placed}, spec: {nodeName: n, volumes: [{name: v,"
                         + " persistentVolumeClaim: {claimName: c}}]}}");
+        world.put(
+                Resource.PODS,
+                "{metadata: {namespace: ns, name: failed}, spec: {volumes: [{name: v, persistentVolumeClaim: {claimName: c}}]}, status: {phase: Failed}}");
         claimOfClass(
                 "example.com/x",
                 "WaitForFirstConsumer",
@@ -173,9 +176,6 @@ class VolumeBinderTest {
         world.start(VolumeBinder::start);
         world.until("bound", () -> claim("c").text("status", "phase").equals("Bound"));
         world.delete(Resource.PERSISTENT_VOLUMES, "v");
-        world.edit(Resource.PERSISTENT_VOLUME_CLAIMS, "c", "{metadata: {labels: {look: again}}}");
-        world.settle();
-        world.edit(Resource.PERSISTENT_VOLUME_CLAIMS, "c", "{metadata: {labels: {look: twice}}}");
         world.until(
                 "the claim to be lost", () -> claim("c").text("status", "phase").equals("Lost"));
         world.until(
@@ -275,5 +275,14 @@ class VolumeBinderTest {
                                         "VolumeMismatch: Cannot bind to requested volume \"v\":"
                                                 + " requested PV is too small"));
         assertThat(phase("v")).isEqualTo("Available");
+    }
+
+    @Test
+    void aFormerInTreePluginIsServedByItsDriver() {
+        claimOfClass(
+                "kubernetes.io/aws-ebs",
+                "Immediate",
+                "ExternalProvisioning: Waiting for a volume to be created either by the external provisioner 'ebs.csi.aws.com' or manually by the system administrator. If volume creation is delayed, please verify that the provisioner is running and correctly registered.");
+        assertThat(provisioner("c")).isEqualTo("ebs.csi.aws.com");
     }
 }

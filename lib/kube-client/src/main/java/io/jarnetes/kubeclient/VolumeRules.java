@@ -3,12 +3,12 @@ package io.jarnetes.kubeclient;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.objects.storage.PersistentVolume;
 import io.jarnetes.kubemodel.objects.storage.PersistentVolumeClaim;
+import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * How volumes and claims are bound to each other: the annotations by which the volume binder, the
- * scheduler and provisioners tell each other what they did, and the first step of binding, which
- * they share.
+ * scheduler and provisioners tell each other what they did, and the steps that they share.
  */
 public final class VolumeRules {
 
@@ -40,14 +40,22 @@ public final class VolumeRules {
                 "resourceVersion", claim.resourceVersion());
     }
 
+    /** Whether both halves of the claim's binding were written once. */
+    public static boolean completed(PersistentVolumeClaim claim) {
+        return !claim.volumeName().isEmpty() && claim.annotated(BIND_COMPLETED);
+    }
+
     /**
-     * The first half of binding: the volume names the claim. If the user hadn't already reserved
-     * the volume for this claim, an annotation records that a controller did.
+     * The first half of binding: the volume as it is to be written, naming the claim. If the user
+     * hadn't already reserved the volume for this claim, an annotation records that a controller
+     * did.
+     *
+     * @return empty if the volume names the claim already
      */
-    public static PersistentVolume reserve(
-            ApiClient client, PersistentVolume volume, PersistentVolumeClaim claim) {
+    public static Optional<ObjectNode> reserved(
+            PersistentVolume volume, PersistentVolumeClaim claim) {
         if (volume.isFor(claim) && volume.claimUid().equals(claim.uid())) {
-            return volume;
+            return Optional.empty();
         }
         ObjectNode tree = volume.copy();
         tree.withObjectProperty("spec").set("claimRef", claimReference(claim));
@@ -56,6 +64,17 @@ public final class VolumeRules {
                     .withObjectProperty("annotations")
                     .put(BOUND_BY_CONTROLLER, "yes");
         }
-        return new PersistentVolume(client.update(Resource.PERSISTENT_VOLUMES, tree));
+        return Optional.of(tree);
+    }
+
+    /**
+     * Deletes a released volume, unless it has changed since it was read: a user may just have
+     * rescued it.
+     */
+    public static void delete(ApiClient client, PersistentVolume volume) {
+        ObjectNode options = ApiClient.onlyUid(volume.uid());
+        options.withObjectProperty("preconditions")
+                .put("resourceVersion", volume.resourceVersion());
+        client.deleteIfThere(Resource.PERSISTENT_VOLUMES.path(volume), options);
     }
 }

@@ -6,6 +6,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Requests and limits of containers and pods. A {@code kind} is {@code requests} or {@code limits}.
@@ -57,25 +58,42 @@ public final class PodResources {
     }
 
     private static Map<String, Quantity> heldBy(JsonNode container, JsonNode pod, String kind) {
-        Map<String, Quantity> held = quantities(container, "resources", kind);
+        Map<String, Quantity> held = new TreeMap<>();
+        heldLists(container, statusOf(container, pod), pod, kind)
+                .forEach(list -> raise(held, quantities(list)));
+        return held;
+    }
+
+    /** What a pod's status says about one of its containers; a missing node for nothing. */
+    public static JsonNode statusOf(JsonNode container, JsonNode pod) {
         for (String list : List.of("containerStatuses", "initContainerStatuses")) {
             for (JsonNode status : Trees.at(pod, "status", list)) {
-                if (!Trees.text(status, "name").equals(Trees.text(container, "name"))
-                        || !status.hasNonNull("resources")) {
-                    continue;
-                }
-                if (Condition.of(pod.path("status"), "PodResizePending")
-                        .reason()
-                        .equals("Infeasible")) {
-                    held.clear();
-                }
-                raise(held, quantities(status, "resources", kind));
-                if (kind.equals("requests")) {
-                    raise(held, quantities(status, "allocatedResources"));
+                if (Trees.text(status, "name").equals(Trees.text(container, "name"))) {
+                    return status;
                 }
             }
         }
-        return held;
+        return MissingNode.getInstance();
+    }
+
+    /**
+     * The ResourceLists whose largest amounts a container, or a pod as a whole, holds. They differ
+     * only during a resize. One that the node can never grant doesn't count.
+     */
+    public static List<JsonNode> heldLists(
+            JsonNode spec, JsonNode status, JsonNode pod, String kind) {
+        JsonNode wanted = Trees.at(spec, "resources", kind);
+        if (!status.hasNonNull("resources")) {
+            return List.of(wanted);
+        }
+        JsonNode actual = Trees.at(status, "resources", kind);
+        JsonNode allocated = kind.equals("requests") ? status.path("allocatedResources") : actual;
+        if (wanted.equals(actual) && wanted.equals(allocated)) {
+            return List.of(wanted);
+        }
+        return Condition.of(pod.path("status"), "PodResizePending").reason().equals("Infeasible")
+                ? List.of(actual, allocated)
+                : List.of(wanted, actual, allocated);
     }
 
     /** What the containers of a pod's spec ask for together, whatever the pod's own amounts are. */

@@ -24,6 +24,15 @@ public interface FilterPlugin {
     }
 
     /**
+     * Rules out nodes before any plugin checks them, so its reason comes before all others.
+     *
+     * @return null to leave all nodes to the filters
+     */
+    default @Nullable NodeFilter narrow(PodInfo pod) {
+        return null;
+    }
+
+    /**
      * Evaluates the pod and the whole cluster once, before the nodes are checked one by one.
      *
      * @return null if every node fits

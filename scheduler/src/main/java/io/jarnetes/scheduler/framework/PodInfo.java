@@ -5,7 +5,8 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.OwnerReference;
 import io.jarnetes.kubemodel.Toleration;
 import io.jarnetes.kubemodel.objects.Pod;
-import io.jarnetes.kubemodel.parts.Container;
+import io.jarnetes.kubemodel.parts.PodVolume;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -15,6 +16,7 @@ import java.util.Map;
  * @param requests the resources that it requests
  * @param assumed the same, where containers without cpu or memory count as 100m and 200 MB
  * @param ports the host ports that it needs
+ * @param mounts the claims that it mounts
  * @param affinity its affinity and anti-affinity to other pods
  * @param controller the UID of its controller; empty for none
  * @param leaving whether it is being deleted
@@ -26,6 +28,7 @@ public record PodInfo(
         Resources requests,
         Resources assumed,
         List<HostPort> ports,
+        List<Mount> mounts,
         List<Toleration> tolerations,
         Map<String, String> labels,
         PodTerm.Affinity affinity,
@@ -33,19 +36,27 @@ public record PodInfo(
         boolean leaving,
         int priority) {
 
-    private static final long ASSUMED_MILLI_CPU = 100;
-    private static final long ASSUMED_MEMORY_BYTES = 200L * 1024 * 1024;
+    private static final Resources ASSUMED =
+            new Resources(Map.of(Resources.CPU, 100L, Resources.MEMORY, 200L * 1024 * 1024));
+
+    /**
+     * A claim that a pod mounts.
+     *
+     * @param key {@code namespace/name}
+     */
+    public record Mount(String claim, String key, boolean ephemeral) {}
 
     public static PodInfo of(KubeObject object) {
         Pod pod = new Pod(object);
         OwnerReference controller = pod.controller();
-        Resources requests = Resources.requested(pod);
+        Resources requests = Resources.requested(pod, Resources.NONE);
         return new PodInfo(
                 pod,
                 pod.uid(),
                 requests,
                 assumed(pod, requests),
                 HostPort.allOf(pod.spec()),
+                mounts(pod),
                 pod.tolerations(),
                 pod.labels(),
                 PodTerm.Affinity.of(pod),
@@ -54,26 +65,23 @@ public record PodInfo(
                 pod.priority());
     }
 
+    /** A pod with requests of its own gets defaults only for what it doesn't request at all. */
     private static Resources assumed(Pod pod, Resources requests) {
-        Resources all = Resources.NONE;
-        for (Container container : pod.containers()) {
-            all = all.plus(assumed(container));
-        }
-        Resources init = Resources.NONE;
-        for (Container container : pod.initContainers()) {
-            init = init.max(assumed(container));
-        }
-        return all.max(init).max(requests);
+        Resources assumed = Resources.requested(pod, ASSUMED);
+        return pod.requests().isEmpty() ? assumed : requests.or(assumed);
     }
 
-    private static Resources assumed(Container container) {
-        Resources own = Resources.of(container.requests());
-        if (own.get(Resources.CPU) == 0) {
-            own = own.with(Resources.CPU, ASSUMED_MILLI_CPU);
+    private static List<Mount> mounts(Pod pod) {
+        List<Mount> mounts = new ArrayList<>();
+        for (PodVolume volume : pod.volumes()) {
+            String claim = volume.claimName(pod);
+            if (!claim.isEmpty()) {
+                mounts.add(
+                        new Mount(
+                                claim, KubeObject.key(pod.namespace(), claim), volume.ephemeral()));
+            }
         }
-        return own.get(Resources.MEMORY) == 0
-                ? own.with(Resources.MEMORY, ASSUMED_MEMORY_BYTES)
-                : own;
+        return List.copyOf(mounts);
     }
 
     public String key() {

@@ -101,6 +101,10 @@ public record Profile(
     private List<Prepared> prepare(PodInfo pod, Snapshot cluster) {
         List<Prepared> prepared = new ArrayList<>();
         for (FilterPlugin plugin : filters) {
+            FilterPlugin.NodeFilter first = plugin.narrow(pod);
+            if (first != null) {
+                prepared.addFirst(new Prepared(plugin.name(), first));
+            }
             FilterPlugin.NodeFilter filter = plugin.prepare(pod, cluster);
             if (filter != null) {
                 prepared.add(new Prepared(plugin.name(), filter));

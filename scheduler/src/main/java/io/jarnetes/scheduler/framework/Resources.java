@@ -1,5 +1,6 @@
 package io.jarnetes.scheduler.framework;
 
+import io.jarnetes.kubemodel.PodResources;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.parts.Container;
@@ -81,31 +82,56 @@ public record Resources(Map<String, Long> amounts) {
         return new Resources(all);
     }
 
+    /** Whether it has more of any resource than the other. */
+    public boolean exceeds(Resources other) {
+        return !equals(other)
+                && amounts.entrySet().stream()
+                        .anyMatch(each -> each.getValue() > other.get(each.getKey()));
+    }
+
+    /** These amounts, and those of the defaults that they don't mention. */
+    Resources or(Resources defaults) {
+        return combine(defaults, (own, _) -> own);
+    }
+
     /**
      * The requests of a pod: the sum over its containers, or the most that an init container needs
      * together with the sidecars started before it, whichever is larger, plus the overhead.
-     * Requests of the pod as a whole replace those of its containers.
+     * Requests of the pod as a whole replace those of its containers. During a resize, the larger
+     * of the old and the new size counts.
+     *
+     * @param defaults for containers that don't mention a resource
      */
-    public static Resources requested(Pod pod) {
+    static Resources requested(Pod pod, Resources defaults) {
         Resources containers = NONE;
         for (Container container : pod.containers()) {
-            containers = containers.plus(of(container.requests()));
+            containers = containers.plus(held(container, pod).or(defaults));
         }
         Resources sidecars = NONE;
         Resources init = NONE;
         for (Container container : pod.initContainers()) {
-            Resources own = of(container.requests());
             if (container.sidecar()) {
-                sidecars = sidecars.plus(own);
-                init = init.max(sidecars);
+                sidecars = sidecars.plus(held(container, pod).or(defaults));
             } else {
-                init = init.max(own.plus(sidecars));
+                init = init.max(of(container.requests()).or(defaults).plus(sidecars));
             }
         }
         Resources all = containers.plus(sidecars).max(init);
-        for (Map.Entry<String, Long> entry : of(pod.requests()).amounts().entrySet()) {
-            all = all.with(entry.getKey(), entry.getValue());
+        for (String name : pod.requests().propertyNames()) {
+            all = all.with(name, held(pod.spec(), pod.status(), pod).get(name));
         }
         return all.plus(of(pod.overhead()));
+    }
+
+    private static Resources held(Container container, Pod pod) {
+        return held(container.tree(), PodResources.statusOf(container.tree(), pod.tree()), pod);
+    }
+
+    private static Resources held(JsonNode spec, JsonNode status, Pod pod) {
+        Resources held = NONE;
+        for (JsonNode list : PodResources.heldLists(spec, status, pod.tree(), "requests")) {
+            held = held.max(of(list));
+        }
+        return held;
     }
 }

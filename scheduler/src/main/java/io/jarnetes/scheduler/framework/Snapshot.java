@@ -1,8 +1,5 @@
 package io.jarnetes.scheduler.framework;
 
-import io.jarnetes.kubemodel.objects.storage.PersistentVolume;
-import io.jarnetes.kubemodel.objects.storage.PersistentVolumeClaim;
-import io.jarnetes.kubemodel.objects.storage.StorageClass;
 import io.jarnetes.kubemodel.objects.workloads.PodDisruptionBudget;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,21 +19,6 @@ public record Snapshot(
         Volumes volumes,
         List<PodDisruptionBudget> budgets,
         Map<String, List<PodInfo>> nominated) {
-
-    /**
-     * The volumes that pods may mount, with their claims and classes.
-     *
-     * @param claims by {@code namespace/name}
-     * @param volumes by name
-     * @param classes by name
-     */
-    public record Volumes(
-            Map<String, PersistentVolumeClaim> claims,
-            Map<String, PersistentVolume> volumes,
-            Map<String, StorageClass> classes) {
-
-        public static final Volumes NONE = new Volumes(Map.of(), Map.of(), Map.of());
-    }
 
     public Snapshot {
         nodes = List.copyOf(nodes);

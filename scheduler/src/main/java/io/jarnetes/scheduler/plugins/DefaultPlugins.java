@@ -24,7 +24,10 @@ public final class DefaultPlugins {
                 new NodeAffinity(arguments.addedAffinity()),
                 NodeFilters.nodePorts(),
                 NodeFilters.nodeResourcesFit(arguments.fit()),
+                new VolumeRestrictions(),
+                new NodeVolumeLimits(),
                 new VolumeBinding(),
+                new VolumeZone(),
                 new PodTopologySpread(arguments.spread()),
                 new InterPodAffinity(
                         arguments.hardPodAffinityWeight(), arguments.ignorePreferred()));

@@ -51,6 +51,20 @@ final class NodeAffinity implements FilterPlugin, ScorePlugin {
     }
 
     @Override
+    public @Nullable String refuse(PodInfo pod, Snapshot cluster) {
+        Set<String> named = named(pod);
+        return named != null && named.isEmpty() ? "pod affinity terms conflict" : null;
+    }
+
+    @Override
+    public @Nullable NodeFilter narrow(PodInfo pod) {
+        Set<String> named = named(pod);
+        return named == null
+                ? null
+                : node -> named.contains(node.name()) ? Verdict.FITS : NOT_NAMED;
+    }
+
+    @Override
     public @Nullable NodeFilter prepare(PodInfo pod, Snapshot cluster) {
         NodeFilter own = ofPod(pod);
         JsonNode required = added.path(RequiredNodeAffinity.REQUIRED);
@@ -72,34 +86,33 @@ final class NodeAffinity implements FilterPlugin, ScorePlugin {
         if (required.isEmpty()) {
             return null;
         }
-        Set<String> named = required.affinity() == null ? null : named(required.affinity());
-        return node -> {
-            if (named != null && !named.contains(node.name())) {
-                return NOT_NAMED;
-            }
-            return required.matches(node.name(), node.labels()) ? Verdict.FITS : REFUSED;
-        };
+        return node -> required.matches(node.name(), node.labels()) ? Verdict.FITS : REFUSED;
     }
 
     /**
-     * The nodes that the terms select by metadata.name; null if a term isn't limited to named
+     * The nodes that the pod's terms select by metadata.name; null if a term isn't limited to named
      * nodes.
      */
-    private static @Nullable Set<String> named(NodeSelector selector) {
+    private static @Nullable Set<String> named(PodInfo pod) {
+        JsonNode required =
+                pod.pod().at("spec", "affinity", "nodeAffinity", RequiredNodeAffinity.REQUIRED);
+        if (required.path("nodeSelectorTerms").isEmpty()) {
+            return null;
+        }
         Set<String> names = new HashSet<>();
-        for (NodeSelector.Term term : selector.terms()) {
-            boolean named = false;
-            for (Requirement name : term.names()) {
-                if (name.operator() == Requirement.Operator.IN) {
-                    names.addAll(name.values());
-                    named = true;
-                }
-            }
-            if (!named) {
+        for (NodeSelector.Term term : NodeSelector.of(required).terms()) {
+            List<Requirement> lists =
+                    term.names().stream()
+                            .filter(name -> name.operator() == Requirement.Operator.IN)
+                            .toList();
+            if (lists.isEmpty()) {
                 return null;
             }
+            Set<String> common = new HashSet<>(lists.getFirst().values());
+            lists.forEach(list -> common.retainAll(list.values()));
+            names.addAll(common);
         }
-        return names.isEmpty() ? null : names;
+        return names;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.jarnetes.scheduler.plugins;
 
+import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.OwnerReference;
 import io.jarnetes.kubemodel.Taint;
@@ -38,6 +39,9 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
      */
     private static final Set<String> SPREAD_BY_DEFAULT =
             Set.of("ReplicationController", "ReplicaSet", "StatefulSet");
+
+    private static final List<TopologySpreadConstraint> SYSTEM_DEFAULTS =
+            List.of(soft(HOSTNAME, 3), soft(ZONE, 5));
 
     private static final Verdict REFUSED = Verdict.unschedulable(NOT_MATCHED);
     private static final Verdict NO_LABEL =
@@ -81,6 +85,17 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
                                 && !other.leaving()
                                 && selector.matches(other.labels())
                                 && sameLabels(pod, other, keys);
+        // An empty selector matches the pod itself, but upstream counts no others for it.
+        boolean empty =
+                selector.isEverything() && keys.stream().noneMatch(pod.labels()::containsKey);
+        return constraint(pod, spec, counted.test(pod), node -> empty ? 0 : count(counted, node));
+    }
+
+    private static Constraint constraint(
+            PodInfo pod,
+            TopologySpreadConstraint spec,
+            boolean selfMatch,
+            ToIntFunction<NodeInfo> count) {
         boolean honorTaints = spec.honorsTaints();
         NodeFilter affinity = spec.ignoresAffinity() ? null : NodeAffinity.ofPod(pod);
         Predicate<NodeInfo> eligible =
@@ -88,12 +103,7 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
                         (affinity == null || affinity.test(node).fits())
                                 && (!honorTaints || tolerated(pod, node));
         return new Constraint(
-                spec.topologyKey(),
-                spec.maxSkew(),
-                spec.minDomains(),
-                counted.test(pod),
-                node -> count(counted, node),
-                eligible);
+                spec.topologyKey(), spec.maxSkew(), spec.minDomains(), selfMatch, count, eligible);
     }
 
     private static boolean sameLabels(PodInfo pod, PodInfo other, List<String> keys) {
@@ -282,18 +292,21 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
         }
         ToIntFunction<NodeInfo> siblings =
                 node -> node.byController().getOrDefault(controller.uid(), 0);
-        if (defaults.system()) {
-            return when.equals("ScheduleAnyway")
-                    ? List.of(
-                            new Constraint(HOSTNAME, 3, 1, true, siblings, node -> true),
-                            new Constraint(ZONE, 5, 1, true, siblings, node -> true))
-                    : List.of();
-        }
-        return defaults.constraints().stream()
-                .filter(one -> one.whenUnsatisfiable().equals(when))
-                .map(one ->
-                        new Constraint(
-                                one.topologyKey(), one.maxSkew(), 1, true, siblings, node -> true))
-                .toList();
+        return (defaults.system() ? SYSTEM_DEFAULTS : defaults.constraints())
+                .stream()
+                        .filter(one -> one.whenUnsatisfiable().equals(when))
+                        .map(one -> constraint(pod, one, true, siblings))
+                        .toList();
+    }
+
+    private static TopologySpreadConstraint soft(String key, int maxSkew) {
+        return new TopologySpreadConstraint(
+                Json.of(
+                        "topologyKey",
+                        key,
+                        "maxSkew",
+                        maxSkew,
+                        "whenUnsatisfiable",
+                        "ScheduleAnyway"));
     }
 }

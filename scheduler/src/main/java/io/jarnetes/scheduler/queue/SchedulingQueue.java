@@ -310,6 +310,22 @@ public final class SchedulingQueue implements Activity {
         }
     }
 
+    /**
+     * Tries an unschedulable pod again after its backoff, because the result of its attempt
+     * couldn't be carried out. No change of the cluster may ever come that would wake it.
+     */
+    public void erred(String uid) {
+        lock.lock();
+        try {
+            QueuedPod queued = removeUnschedulable(uid);
+            if (queued != null) {
+                retry(queued, true);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private void retry(QueuedPod queued, boolean error) {
         int failures = queued.errors() > 0 ? queued.errors() : queued.refusals();
         long until = queued.addedNanos() + backoffOf(failures).toNanos();

@@ -1,19 +1,18 @@
 package io.jarnetes.scheduler.plugins;
 
 import io.jarnetes.kubeclient.Command;
+import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
-import io.jarnetes.kubemodel.objects.storage.PersistentVolume;
-import io.jarnetes.kubemodel.objects.storage.PersistentVolumeClaim;
-import io.jarnetes.kubemodel.objects.storage.StorageClass;
 import io.jarnetes.scheduler.framework.FilterPlugin;
 import io.jarnetes.scheduler.framework.NodeInfo;
 import io.jarnetes.scheduler.framework.PodInfo;
 import io.jarnetes.scheduler.framework.Profile;
 import io.jarnetes.scheduler.framework.Snapshot;
 import io.jarnetes.scheduler.framework.Verdict;
+import io.jarnetes.scheduler.framework.Volumes;
 import io.jarnetes.tests.support.Transcripts;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,7 +31,8 @@ import tools.jackson.databind.node.ObjectNode;
  *       fields
  *   <li>{@code pod p a {object}}: adds a pod on a node
  *   <li>{@code nominated p a {object}}: adds a waiting pod with a node reserved for it
- *   <li>{@code claim c {object}}, {@code volume v {object}}, {@code class k {object}}: add these
+ *   <li>{@code claim c {object}}, {@code volume v {object}}, {@code class k {object}}: add these,
+ *       as do {@code driver}, {@code csinode}, {@code capacity} and {@code attachment}
  *   <li>{@code filter {object}}: prints each filter's verdict of each node for this pod
  *   <li>{@code score Plugin {object}}: prints the plugin's score of each node
  *   <li>{@code place {object}}: prints the chosen node, or the message of the event
@@ -43,9 +43,7 @@ final class PlacementTranscript implements Transcripts.Interpreter {
     private final Map<String, NodeInfo> nodes = new LinkedHashMap<>();
     private final Map<String, Map<String, String>> namespaces = new LinkedHashMap<>();
     private final Map<String, List<PodInfo>> nominated = new LinkedHashMap<>();
-    private final Map<String, PersistentVolumeClaim> claims = new LinkedHashMap<>();
-    private final Map<String, PersistentVolume> volumes = new LinkedHashMap<>();
-    private final Map<String, StorageClass> classes = new LinkedHashMap<>();
+    private final Map<Resource, Map<String, KubeObject>> storage = new LinkedHashMap<>();
 
     @Override
     public List<String> run(String line) {
@@ -56,9 +54,7 @@ final class PlacementTranscript implements Transcripts.Interpreter {
                 nodes.clear();
                 namespaces.clear();
                 nominated.clear();
-                claims.clear();
-                volumes.clear();
-                classes.clear();
+                storage.clear();
                 namespaces.put("ns", Map.of());
             }
             case "namespace" -> namespaces.put(name, Trees.map(command.body()));
@@ -66,15 +62,13 @@ final class PlacementTranscript implements Transcripts.Interpreter {
             case "pod" ->
                     nodes.computeIfPresent(
                             command.word(1), (node, info) -> info.with(pod(name, command.body())));
-            case "claim" ->
-                    claims.put(
-                            "ns/" + name,
-                            new PersistentVolumeClaim(stored("ns", name, CLAIM, command.body())));
-            case "volume" ->
-                    volumes.put(
-                            name, new PersistentVolume(stored("", name, VOLUME, command.body())));
-            case "class" ->
-                    classes.put(name, new StorageClass(stored("", name, "{}", command.body())));
+            case "claim" -> store(Resource.PERSISTENT_VOLUME_CLAIMS, CLAIM, command);
+            case "volume" -> store(Resource.PERSISTENT_VOLUMES, VOLUME, command);
+            case "class" -> store(Resource.STORAGE_CLASSES, "{}", command);
+            case "driver" -> store(Resource.CSI_DRIVERS, "{}", command);
+            case "csinode" -> store(Resource.CSI_NODES, "{}", command);
+            case "capacity" -> store(Resource.CSI_STORAGE_CAPACITIES, "{}", command);
+            case "attachment" -> store(Resource.VOLUME_ATTACHMENTS, "{}", command);
             case "nominated" ->
                     nominated
                             .computeIfAbsent(command.word(1), node -> new ArrayList<>())
@@ -97,7 +91,7 @@ final class PlacementTranscript implements Transcripts.Interpreter {
         return new Snapshot(
                 List.copyOf(nodes.values()),
                 namespaces,
-                new Snapshot.Volumes(claims, volumes, classes),
+                new Volumes(storage),
                 List.of(),
                 nominated);
     }
@@ -109,13 +103,16 @@ final class PlacementTranscript implements Transcripts.Interpreter {
             "{'spec': {'accessModes': ['ReadWriteOnce'], 'storageClassName': 'late', 'capacity':"
                     + " {'storage': '1Gi'}}, 'status': {'phase': 'Available'}}";
 
-    private static KubeObject stored(String namespace, String name, String base, ObjectNode more) {
+    private void store(Resource resource, String base, Command command) {
+        String name = command.word(0);
+        String namespace = resource.namespaced() ? "ns" : "";
         KubeObject named =
                 TestObjects.with(
                         TestObjects.object(base),
                         "{'metadata': {'name': '%s', 'namespace': '%s', 'uid': 'uid-%s'}}"
                                 .formatted(name, namespace, name));
-        return TestObjects.merged(named, more);
+        storage.computeIfAbsent(resource, _ -> new LinkedHashMap<>())
+                .put(named.key(), TestObjects.merged(named, command.body()));
     }
 
     private void node(String name, ObjectNode more) {

@@ -161,7 +161,8 @@ final class ScoreModel {
         String value = node.node().labels().get(wish.key());
         return value != null
                 && value.equals(other.node().labels().get(wish.key()))
-                && (defaults || labelled(other, all) && eligible(wish, other));
+                && (defaults || labelled(other, all))
+                && eligible(wish, other);
     }
 
     private static boolean labelled(NodeInfo node, List<Wish> wishes) {

@@ -46,6 +46,11 @@ public final class PersistentVolume extends Storage {
         return text("spec", "claimRef", "name");
     }
 
+    /** The key of the claim that its claimRef names; empty for none. */
+    public String claimKey() {
+        return key(claimNamespace(), claimName());
+    }
+
     /** Whether its claimRef names the claim; without a UID it is reserved, not bound. */
     public boolean isFor(PersistentVolumeClaim claim) {
         return claimName().equals(claim.name())
@@ -86,6 +91,16 @@ public final class PersistentVolume extends Storage {
 
     public boolean hasDriver() {
         return present("spec", "csi");
+    }
+
+    /** Its CSI driver; empty for other kinds of volumes. */
+    public String driver() {
+        return text("spec", "csi", "driver");
+    }
+
+    /** What its CSI driver calls it. */
+    public String volumeHandle() {
+        return text("spec", "csi", "volumeHandle");
     }
 
     /** The directory on the host; empty for other kinds of volumes. */

@@ -21,16 +21,17 @@ public abstract class Storage extends KubeObject {
      * if it is empty.
      */
     public String className() {
-        return hasBetaClass() ? annotation(BETA_CLASS) : text("spec", "storageClassName");
+        return annotated(BETA_CLASS) ? annotation(BETA_CLASS) : text("spec", "storageClassName");
     }
 
     /** Whether a class is set, even to an empty name, which means no class. */
     public boolean hasClass() {
-        return hasBetaClass() || present("spec", "storageClassName");
+        return annotated(BETA_CLASS) || present("spec", "storageClassName");
     }
 
-    private boolean hasBetaClass() {
-        return present("metadata", "annotations", BETA_CLASS);
+    /** Whether it has the annotation, even with an empty value. */
+    public boolean annotated(String key) {
+        return present("metadata", "annotations", key);
     }
 
     public Set<String> accessModes() {

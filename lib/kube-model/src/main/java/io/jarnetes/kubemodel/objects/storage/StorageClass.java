@@ -5,6 +5,8 @@ import io.jarnetes.kubemodel.Trees;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A StorageClass. */
 public final class StorageClass extends KubeObject {
@@ -36,6 +38,19 @@ public final class StorageClass extends KubeObject {
     /** Whether claims of this class are bound only when a pod that uses them is placed. */
     public boolean waitsForConsumer() {
         return text("volumeBindingMode").equals("WaitForFirstConsumer");
+    }
+
+    /** Its allowedTopologies as a core/v1 NodeSelector; empty if it allows all nodes. */
+    public Optional<ObjectNode> allowedNodes() {
+        ObjectNode selector = Trees.object();
+        for (JsonNode topology : at("allowedTopologies")) {
+            ObjectNode term = selector.withArrayProperty("nodeSelectorTerms").addObject();
+            for (ObjectNode expression : Trees.objects(topology, "matchLabelExpressions")) {
+                term.withArrayProperty("matchExpressions")
+                        .add(expression.deepCopy().put("operator", "In"));
+            }
+        }
+        return selector.isEmpty() ? Optional.empty() : Optional.of(selector);
     }
 
     public List<String> mountOptions() {
