@@ -7,6 +7,7 @@ import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.storage.PersistentVolumeClaim;
 import io.jarnetes.kubemodel.objects.storage.StorageClass;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -24,8 +25,8 @@ final class ClaimedVolume {
     }
 
     /**
-     * @param host the host name of the node that the volume is bound to; null if every node reaches
-     *     it
+     * @param host the host name of the node that the volume is bound to; null if all nodes that the
+     *     class allows reach it
      */
     static ObjectNode of(
             PersistentVolumeClaim claim, StorageClass storageClass, @Nullable String host) {
@@ -48,9 +49,9 @@ final class ClaimedVolume {
         if (!storageClass.mountOptions().isEmpty()) {
             spec.set("mountOptions", Json.tree(storageClass.mountOptions()));
         }
-        if (host != null) {
-            spec.set("nodeAffinity", Json.of("required", onlyOn(host)));
-        }
+        Optional<ObjectNode> nodes =
+                host == null ? storageClass.allowedNodes() : Optional.of(onlyOn(host));
+        nodes.ifPresent(required -> spec.set("nodeAffinity", Json.of("required", required)));
         return Json.of(
                 "metadata",
                 Json.of(

@@ -3,12 +3,13 @@ package io.jarnetes.node;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.EventRecorder;
 import io.jarnetes.kubeclient.Resource;
+import io.jarnetes.kubemodel.Condition;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.storage.PersistentVolume;
 import io.jarnetes.kubemodel.objects.storage.PersistentVolumeClaim;
 import java.time.Clock;
-import java.util.List;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -44,17 +45,15 @@ final class VolumeExpansion {
             status.withObjectProperty("allocatedResources").put("storage", wanted);
             status.withObjectProperty("allocatedResourceStatuses")
                     .put("storage", "ControllerResizeInProgress");
-            status.set(
-                    "conditions",
-                    Json.tree(
-                            List.of(
-                                    Json.of(
-                                            "type",
-                                            RESIZING,
-                                            "status",
-                                            "True",
-                                            "lastTransitionTime",
-                                            KubeObject.time(clock.instant())))));
+            withoutResizing(status)
+                    .add(
+                            Json.of(
+                                    "type",
+                                    RESIZING,
+                                    "status",
+                                    "True",
+                                    "lastTransitionTime",
+                                    KubeObject.time(clock.instant())));
             marked = client.update(Resource.PERSISTENT_VOLUME_CLAIMS, tree, "status");
         }
         if (volume.size().compareTo(claim.requested()) < 0) {
@@ -65,8 +64,17 @@ final class VolumeExpansion {
         ObjectNode tree = marked.copy();
         ObjectNode status = tree.withObjectProperty("status");
         status.withObjectProperty("capacity").put("storage", wanted);
-        status.remove(List.of("conditions", "allocatedResourceStatuses"));
+        status.remove("allocatedResourceStatuses");
+        if (withoutResizing(status).isEmpty()) {
+            status.remove("conditions");
+        }
         client.update(Resource.PERSISTENT_VOLUME_CLAIMS, tree, "status");
         events.normal(claim, "VolumeResizeSuccessful", "Resize volume succeeded");
+    }
+
+    /** Removes our condition from a status, and returns those that others have set. */
+    private static ArrayNode withoutResizing(ObjectNode status) {
+        return status.withArrayProperty("conditions")
+                .removeIf(condition -> new Condition(condition).type().equals(RESIZING));
     }
 }

@@ -126,7 +126,7 @@ public final class VolumeProvisioner implements AutoCloseable {
     }
 
     private void follow() {
-        informers.of(Resource.STORAGE_CLASSES);
+        Informer classes = informers.of(Resource.STORAGE_CLASSES);
         Informer known = informers.of(Resource.PERSISTENT_VOLUMES);
         Informer claimed = informers.of(Resource.PERSISTENT_VOLUME_CLAIMS);
         informers.awaitSynced();
@@ -137,10 +137,13 @@ public final class VolumeProvisioner implements AutoCloseable {
                     // The claim that is bound to this volume may have been seen first, and must be
                     // checked again.
                     if (volume.claimed()) {
-                        claims.add(volume.claimNamespace() + "/" + volume.claimName());
+                        claims.add(volume.claimKey());
                     }
                 }));
         claimed.handle(Informer.Handler.of(claim -> claims.add(claim.key())));
+        // A claim may also have been seen before its class.
+        classes.handle(
+                Informer.Handler.of(_ -> claimed.list().forEach(claim -> claims.add(claim.key()))));
         claims.start();
         volumes.start();
         log.info("Volumes are provisioned", "provisioner", folders.provisioner());
@@ -282,8 +285,7 @@ public final class VolumeProvisioner implements AutoCloseable {
         if (volume.phase().equals("Released")
                 && volume.reclaimPolicy().equals("Delete")
                 && !volume.deleting()) {
-            client.deleteIfThere(
-                    Resource.PERSISTENT_VOLUMES.path(volume), ApiClient.onlyUid(volume.uid()));
+            VolumeRules.delete(client, volume);
         } else if (!folders.reclaim(volume)) {
             volumes.addAfter(volume.name(), LOOK_AGAIN);
         }

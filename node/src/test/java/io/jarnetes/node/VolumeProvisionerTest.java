@@ -7,6 +7,7 @@ import io.jarnetes.kubeclient.FakeCluster;
 import io.jarnetes.kubeclient.FakeStore;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.TestObjects;
+import io.jarnetes.kubemodel.Condition;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
@@ -179,7 +180,7 @@ class VolumeProvisionerTest {
                 Resource.PERSISTENT_VOLUME_CLAIMS,
                 "{metadata: {namespace: ns, name: c, uid: uid-c}, spec: {storageClassName: standard,"
                         + " volumeName: v, resources: {requests: {storage: 5Gi}}}, status: {phase:"
-                        + " Bound, capacity: {storage: 2Gi}}}");
+                        + " Bound, capacity: {storage: 2Gi}, conditions: [{type: Other, status: 'True'}]}}");
         cluster.settle();
         put(
                 Resource.PERSISTENT_VOLUMES,
@@ -192,6 +193,9 @@ class VolumeProvisionerTest {
                         store.get(Resource.PERSISTENT_VOLUME_CLAIMS, "ns", "c")
                                 .text("status", "capacity", "storage")
                                 .equals("5Gi"));
+        assertThat(store.get(Resource.PERSISTENT_VOLUME_CLAIMS, "ns", "c").conditions())
+                .extracting(Condition::type)
+                .containsExactly("Other");
     }
 
     @Test
@@ -217,5 +221,21 @@ class VolumeProvisionerTest {
                         store.get(Resource.PERSISTENT_VOLUMES, "", volume.name())
                                 .text("spec", "capacity", "storage"))
                 .isEqualTo("5Gi");
+    }
+
+    @Test
+    void aClaimThatIsSeenBeforeItsClassGetsAVolumeInTheAllowedTopology() {
+        start();
+        claim("c", "zonal", "");
+        cluster.settle();
+
+        put(
+                Resource.STORAGE_CLASSES,
+                "{metadata: {name: zonal}, provisioner: jarnetes.io/simulated, allowedTopologies: [{matchLabelExpressions: [{key: zone, values: [one]}]}]}");
+
+        assertThat(volume("pvc-uid-c").at("spec", "nodeAffinity", "required"))
+                .isEqualTo(
+                        TestObjects.yaml(
+                                "{nodeSelectorTerms: [{matchExpressions: [{key: zone, operator: In, values: [one]}]}]}"));
     }
 }
