@@ -94,7 +94,7 @@ public final class HorizontalAutoscaler {
     private void reconcile(String key) {
         HorizontalPodAutoscaler autoscaler =
                 autoscalers.get(key).map(HorizontalPodAutoscaler::new).orElse(null);
-        if (autoscaler == null || autoscaler.deleting()) {
+        if (autoscaler == null) {
             histories.remove(key);
             recommender.forget(key);
             return;
@@ -142,7 +142,9 @@ public final class HorizontalAutoscaler {
         String event = "New size: %d; reason: %s".formatted(decision.replicas(), decision.reason());
         try {
             write(path, scale.copy(), decision.replicas(), WRITE_ATTEMPTS);
-            history.scaled(decision.replicas() - current, clock.instant());
+            if (autoscaler.hasBehavior()) {
+                history.scaled(decision.replicas() - current, clock.instant());
+            }
             events.normal(autoscaler, "SuccessfulRescale", event);
             status.rescaled(decision.replicas());
         } catch (ApiException e) {

@@ -13,7 +13,6 @@ import io.jarnetes.controllermanager.framework.Revisions;
 import io.jarnetes.controllermanager.framework.SlowStart;
 import io.jarnetes.controllermanager.framework.Tunable;
 import io.jarnetes.kubeclient.ApiClient;
-import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.EventRecorder;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.informers.Informer;
@@ -132,10 +131,7 @@ public final class DaemonSetController {
         decision.delete().stream()
                 .limit(BURST_REPLICAS)
                 .forEach(pod -> deletions.add(() -> control.delete(set, pod)));
-        List<ApiException> failures = SlowStart.batch(deletions);
-        if (!failures.isEmpty()) {
-            throw failures.getFirst();
-        }
+        SlowStart.all(deletions);
     }
 
     private void create(DaemonSet set, List<String> onNodes, String hash) {

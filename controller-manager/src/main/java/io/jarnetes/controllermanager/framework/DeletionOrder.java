@@ -44,16 +44,38 @@ public final class DeletionOrder {
         return candidates.stream().sorted(order(onNode, now)).limit(count).toList();
     }
 
+    /** The pods to delete by the simpler order of Jobs: exact ages, and neither costs nor nodes. */
+    public static List<Pod> youngest(List<Pod> candidates, int count) {
+        Comparator<Pod> order =
+                byProgress()
+                        .thenComparing(
+                                pod -> pod.readySince().orElse(Instant.MAX),
+                                Comparator.reverseOrder())
+                        .thenComparing(byRestarts())
+                        .thenComparing(Pod::creationTimestamp, Comparator.reverseOrder())
+                        .thenComparing(Pod::uid);
+        return candidates.stream().sorted(order).limit(count).toList();
+    }
+
+    private static Comparator<Pod> byProgress() {
+        return Comparator.comparing(Pod::bound)
+                .thenComparingInt(DeletionOrder::phase)
+                .thenComparing(Pod::ready);
+    }
+
+    private static Comparator<Pod> byRestarts() {
+        return Comparator.comparingInt(DeletionOrder::restarts)
+                .thenComparingInt(DeletionOrder::sidecarRestarts)
+                .reversed();
+    }
+
     private static Comparator<Pod> order(Map<String, Integer> onNode, Instant now) {
         ToLongFunction<Pod> readyFor = pod -> magnitude(pod.readySince().orElse(now), now);
-        return Comparator.<Pod, Boolean>comparing(pod -> pod.bound())
-                .thenComparingInt(DeletionOrder::phase)
-                .thenComparing(Pod::ready)
+        return byProgress()
                 .thenComparingLong(DeletionOrder::cost)
                 .thenComparingInt(pod -> -onNode.getOrDefault(pod.nodeName(), 0))
                 .thenComparingLong(readyFor)
-                .thenComparingInt(pod -> -restarts(pod))
-                .thenComparingInt(pod -> -sidecarRestarts(pod))
+                .thenComparing(byRestarts())
                 .thenComparingLong(pod -> magnitude(pod.creationTimestamp(), now))
                 .thenComparing(Pod::uid);
     }

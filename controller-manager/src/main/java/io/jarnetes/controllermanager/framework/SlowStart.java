@@ -30,11 +30,23 @@ public final class SlowStart {
     }
 
     /**
+     * Runs all tasks at once, and waits for them.
+     *
+     * @throws ApiException the first failure
+     */
+    public static void all(List<Runnable> tasks) {
+        List<ApiException> failures = batch(tasks);
+        if (!failures.isEmpty()) {
+            throw failures.getFirst();
+        }
+    }
+
+    /**
      * Runs the tasks in parallel. Rethrows any exception that isn't an {@link ApiException}.
      *
      * @return the {@link ApiException}s of the tasks that failed
      */
-    public static List<ApiException> batch(List<Runnable> tasks) {
+    private static List<ApiException> batch(List<Runnable> tasks) {
         List<ApiException> failures = new ArrayList<>();
         AtomicReference<@Nullable Throwable> unexpected = new AtomicReference<>();
         CountDownLatch done = new CountDownLatch(tasks.size());

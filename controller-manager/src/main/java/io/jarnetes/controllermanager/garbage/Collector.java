@@ -1,6 +1,7 @@
 package io.jarnetes.controllermanager.garbage;
 
 import io.jarnetes.base.log.Log;
+import io.jarnetes.controllermanager.framework.Attempts;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -97,12 +99,9 @@ final class Collector {
             return;
         }
         if (node.virtual()) {
-            // The owner exists, but no informer has shown it yet. Check again later, in case it is
-            // deleted before that happens.
-            Graph.Work work = Graph.Work.none();
-            work.checkLater().add(uid);
-            enqueue.accept(work);
-            return;
+            // It may be deleted before an informer shows it. None ever will if it is an Event, so
+            // the checks must get rarer.
+            throw ApiException.retryLater(live + " exists, but no informer has shown it yet");
         }
         if (node.waiting()) {
             finishForeground(node, live);
@@ -232,18 +231,18 @@ final class Collector {
         if (node == null) {
             return;
         }
+        Attempts attempts = new Attempts();
         for (Graph.Node dependent : graph.dependents(uid)) {
-            KubeObject live =
+            attempts.run(() ->
                     live(
                                     dependent.apiVersion(),
                                     dependent.kind(),
                                     dependent.namespace(),
                                     dependent.name())
-                            .orElse(null);
-            if (live != null && live.uid().equals(dependent.uid())) {
-                removeOwners(live, Set.of(uid));
-            }
+                            .filter(live -> live.uid().equals(dependent.uid()))
+                            .ifPresent(live -> removeOwners(live, Set.of(uid))));
         }
+        attempts.finish();
         live(node.apiVersion(), node.kind(), node.namespace(), node.name())
                 .filter(live -> live.uid().equals(uid))
                 .ifPresent(live -> removeFinalizer(live, Graph.ORPHAN));
@@ -276,21 +275,28 @@ final class Collector {
     }
 
     private void removeOwners(KubeObject live, Set<String> uids) {
-        ArrayNode left = Trees.array();
-        live.owners().stream()
-                .filter(owner -> !uids.contains(owner.uid()))
-                .forEach(owner -> left.add(owner.tree()));
+        ArrayNode left = references(live);
+        left.removeIf(owner -> uids.contains(Trees.text(owner, "uid")));
         if (left.size() != live.owners().size()) {
             patch(live, "ownerReferences", left);
         }
     }
 
     private void unblock(KubeObject live) {
-        ArrayNode references = Trees.array();
-        for (OwnerReference owner : live.owners()) {
-            references.add(owner.tree().put("blockOwnerDeletion", false));
+        ArrayNode references = references(live);
+        for (JsonNode owner : references) {
+            if (Trees.flag(owner, "blockOwnerDeletion")) {
+                ((ObjectNode) owner).put("blockOwnerDeletion", false);
+            }
         }
         patch(live, "ownerReferences", references);
+    }
+
+    /** A copy of the references as they are stored, so that unset fields stay unset. */
+    private static ArrayNode references(KubeObject live) {
+        return live.at("metadata", "ownerReferences") instanceof ArrayNode all
+                ? all.deepCopy()
+                : Trees.array();
     }
 
     private void removeFinalizer(KubeObject live, String finalizer) {

@@ -46,7 +46,7 @@ public final class GarbageCollector implements Controller {
 
     private static final Duration NEXT_SYNC = Duration.ofSeconds(2);
 
-    /** When to check again for an owner that exists, but that no informer has shown yet. */
+    /** When to check an owner again whose state or dependents aren't known yet. */
     private static final Duration CHECK_AGAIN = Duration.ofSeconds(1);
 
     private static final int SYNC_SECONDS = 30;
@@ -77,9 +77,7 @@ public final class GarbageCollector implements Controller {
         this.collector = new Collector(context.client(ACCOUNT), graph, this::enqueue, log);
         this.checks =
                 context.loop(
-                        "garbage_collector_attempt_to_delete",
-                        Tunable.GARBAGE_SYNCS,
-                        collector::check);
+                        "garbage_collector_attempt_to_delete", Tunable.GARBAGE_SYNCS, this::check);
         this.orphans =
                 context.loop(
                         "garbage_collector_attempt_to_orphan", Tunable.GARBAGE_SYNCS, this::orphan);
@@ -93,6 +91,17 @@ public final class GarbageCollector implements Controller {
         garbage.resources.start();
         context.afterFirstRound(() -> garbage.resources.addAfter(SYNC, FIRST_SYNC));
         return garbage;
+    }
+
+    /**
+     * A foreground deletion would end without waiting for dependents that aren't in the graph yet.
+     */
+    private void check(String uid) {
+        if (!complete && graph.get(uid).filter(Graph.Node::waiting).isPresent()) {
+            checks.addAfter(uid, CHECK_AGAIN);
+        } else {
+            collector.check(uid);
+        }
     }
 
     /** A dependent that isn't in the graph yet would keep its reference, and be deleted for it. */

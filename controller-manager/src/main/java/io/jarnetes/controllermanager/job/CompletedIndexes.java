@@ -1,10 +1,13 @@
 package io.jarnetes.controllermanager.job;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** The text of a Job's {@code status.completedIndexes}: {@code 0-2,5}. */
 final class CompletedIndexes {
@@ -18,6 +21,18 @@ final class CompletedIndexes {
      */
     static SortedSet<Integer> parse(String text, int completions) {
         SortedSet<Integer> indexes = new TreeSet<>();
+        for (Range range : ranges(text, completions)) {
+            IntStream.range(range.first(), range.end()).forEach(indexes::add);
+        }
+        return indexes;
+    }
+
+    /** The indexes from {@code first} up to, but without, {@code end}; never empty. */
+    record Range(int first, int end) {}
+
+    /** As {@link #parse}, for a text that may name far more indexes than fit into memory. */
+    static List<Range> ranges(String text, int completions) {
+        List<Range> ranges = new ArrayList<>();
         for (String range : text.split(",")) {
             Matcher parts = RANGE.matcher(range);
             if (!parts.matches()) {
@@ -27,11 +42,11 @@ final class CompletedIndexes {
             int first = Integer.parseInt(parts.group(1));
             String end = parts.group(2);
             int last = end == null ? first : Integer.parseInt(end);
-            for (int i = first; i <= last && i < completions; i++) {
-                indexes.add(i);
+            if (first <= last && first < completions) {
+                ranges.add(new Range(first, Math.min(last + 1, completions)));
             }
         }
-        return indexes;
+        return ranges;
     }
 
     static String text(Set<Integer> sorted) {

@@ -1,5 +1,6 @@
 package io.jarnetes.controllermanager.job;
 
+import io.jarnetes.controllermanager.framework.Attempts;
 import io.jarnetes.controllermanager.framework.Controller;
 import io.jarnetes.controllermanager.framework.ControllerContext;
 import io.jarnetes.controllermanager.framework.Keyed;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -59,8 +61,8 @@ public final class CronJobController {
         this.written = new LastWrite(cronJobs);
         this.keyed =
                 new Keyed(context, "cronjob", Tunable.CRON_JOB_SYNCS, this::reconcile)
-                        .watch(cronJobs)
                         .watch(jobs, CronJobController::owner);
+        cronJobs.handle(new CronJobHandler());
     }
 
     public static Controller start(ControllerContext context) {
@@ -90,16 +92,21 @@ public final class CronJobController {
                         .toList();
         ObjectNode status = cronJob.copyOfStatus();
         follow(cronJob, mine, status);
-        history(cronJob, mine, "Complete", cronJob.successfulJobsHistoryLimit());
-        history(cronJob, mine, "Failed", cronJob.failedJobsHistoryLimit());
+        Attempts attempts = new Attempts();
         if (!cronJob.deleting() && !cronJob.suspended()) {
-            schedule(cronJob, status);
+            attempts.run(() -> schedule(cronJob, status));
         }
         if (!Trees.same(status, cronJob.status())) {
             ObjectNode tree = cronJob.copy();
             tree.set("status", status);
             written.wrote(key, client.update(Resource.CRON_JOBS, tree, "status"));
         }
+        // Only now, because the status can't learn of a Job's success once the Job is gone.
+        List<Job> old =
+                new ArrayList<>(beyond(cronJob.successfulJobsHistoryLimit(), mine, "Complete"));
+        old.addAll(beyond(cronJob.failedJobsHistoryLimit(), mine, "Failed"));
+        old.forEach(job -> attempts.run(() -> delete(cronJob, job.name(), job.uid())));
+        attempts.finish();
     }
 
     /**
@@ -175,18 +182,17 @@ public final class CronJobController {
                 "uid", job.uid());
     }
 
-    private void history(CronJob cronJob, List<Job> mine, String type, @Nullable Long limit) {
+    /** The oldest Jobs with this condition that exceed a history limit. */
+    private static List<Job> beyond(@Nullable Long limit, List<Job> mine, String type) {
         if (limit == null) {
-            return;
+            return List.of();
         }
         List<Job> finished =
                 mine.stream()
                         .filter(job -> job.conditionTrue(type) && !job.deleting())
                         .sorted(BY_START)
                         .toList();
-        for (int i = 0; i < finished.size() - limit; i++) {
-            delete(cronJob, finished.get(i).name(), finished.get(i).uid());
-        }
+        return finished.subList(0, Math.clamp(finished.size() - limit, 0, finished.size()));
     }
 
     /** By start time; Jobs that never started come last. */
@@ -241,15 +247,21 @@ public final class CronJobController {
         }
     }
 
+    /** Sets the timer; false if there is no next run. */
+    private boolean awaitNextRun(CronJob cronJob, CronSchedule schedule, Instant now) {
+        Optional<Instant> next = MissedRuns.next(cronJob, schedule, now);
+        next.ifPresent(
+                at -> keyed.addAfter(cronJob.key(), Duration.between(now, at).plusMillis(100)));
+        return next.isPresent();
+    }
+
     private void schedule(CronJob cronJob, ObjectNode status) {
         CronSchedule schedule = parsed(cronJob);
         if (schedule == null) {
             return;
         }
         Instant now = clock.instant();
-        schedule.next(now)
-                .ifPresent(next ->
-                        keyed.addAfter(cronJob.key(), Duration.between(now, next).plusMillis(100)));
+        boolean unused = awaitNextRun(cronJob, schedule, now);
         MissedRuns missed = MissedRuns.of(cronJob, schedule, now);
         if (missed.senseless()) {
             events.warning(
@@ -321,8 +333,8 @@ public final class CronJobController {
                 cronJob.jobTemplate() instanceof ObjectNode there
                         ? there.deepCopy()
                         : Trees.object();
-        ObjectNode metadata = template.withObjectProperty("metadata");
-        metadata.remove("creationTimestamp");
+        ObjectNode metadata =
+                template.withObjectProperty("metadata").retain("labels", "annotations");
         metadata.put("name", name).put("namespace", cronJob.namespace());
         metadata.withObjectProperty("annotations").put(SCHEDULED, inZone(cronJob, due));
         metadata.withArrayProperty("ownerReferences")
@@ -348,5 +360,33 @@ public final class CronJobController {
         }
         status.withArrayProperty("active").add(reference(job));
         status.put("lastScheduleTime", KubeObject.time(due));
+    }
+
+    /**
+     * A new schedule begins with its next run, and doesn't catch up on those that it would have
+     * had.
+     */
+    private final class CronJobHandler implements Informer.Handler {
+        @Override
+        public void added(KubeObject cronJob) {
+            keyed.add(cronJob.key());
+        }
+
+        @Override
+        public void updated(KubeObject before, KubeObject after) {
+            CronJob was = new CronJob(before);
+            CronJob now = new CronJob(after);
+            boolean same =
+                    was.schedule().equals(now.schedule()) && was.timeZone().equals(now.timeZone());
+            CronSchedule changed = same ? null : parsed(now);
+            if (changed == null || !awaitNextRun(now, changed, clock.instant())) {
+                keyed.add(now.key());
+            }
+        }
+
+        @Override
+        public void deleted(KubeObject cronJob) {
+            keyed.add(cronJob.key());
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.jarnetes.controllermanager.job;
 
+import io.jarnetes.controllermanager.framework.Attempts;
 import io.jarnetes.controllermanager.framework.Claims;
 import io.jarnetes.controllermanager.framework.Controller;
 import io.jarnetes.controllermanager.framework.ControllerContext;
@@ -23,19 +24,26 @@ import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.objects.workloads.Job;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Watches Jobs and pods, and carries out what {@link JobPlan} decides. */
 public final class JobController implements Controller {
 
     private static final String ACCOUNT = "job-controller";
+
+    /** Unlike other controllers, upstream's Job controller never waits longer after a failure. */
+    private static final Duration LONGEST_RETRY = Duration.ofMinutes(1);
+
+    /** The UID tells a Job from an earlier one with its name. */
+    private record Failures(String uid, PodBackoff backoff) {}
 
     private final Clock clock;
     private final ApiClient client;
@@ -50,7 +58,7 @@ public final class JobController implements Controller {
     private final Keyed orphans;
 
     /** By the Job's key. */
-    private final Map<String, PodBackoff> backoffs = new ConcurrentHashMap<>();
+    private final Map<String, Failures> backoffs = new ConcurrentHashMap<>();
 
     private final LastWrite written;
 
@@ -106,28 +114,63 @@ public final class JobController implements Controller {
         List<Pod> candidates = Pod.all(owned.candidates(job));
         keyed.read(key, candidates.size());
         List<Pod> mine = claims.claim(job, job.selector(), candidates);
-        JobPlan.Decision decision =
-                JobPlan.decide(
-                        job,
-                        mine,
-                        settled,
-                        backoffs.getOrDefault(key, PodBackoff.NONE),
-                        clock.instant());
-        perform(job, decision);
-        Duration again = decision.again();
-        if (again != null) {
-            keyed.addAfter(key, again.plusMillis(1));
+        if (!mine.stream().allMatch(pod -> pod.controlledBy(job.uid()))) {
+            // A pod that was just adopted counts once the informer shows its new finalizer.
+            return;
+        }
+        try {
+            step(job, mine, settled);
+        } catch (ApiException e) {
+            keyed.addAfter(key, LONGEST_RETRY);
+            throw e;
         }
     }
 
-    private void perform(Job job, JobPlan.Decision decision) {
-        each(decision.delete(), pod -> control.delete(job, pod));
+    private void step(Job job, List<Pod> mine, boolean settled) {
+        Failures known = backoffs.get(job.key());
+        PodBackoff backoff =
+                known != null && known.uid().equals(job.uid()) ? known.backoff() : PodBackoff.NONE;
+        Instant now = clock.instant();
+        JobPlan.Decision planned = JobPlan.decide(job, mine, settled, Set.of(), backoff, now);
+        Duration again = planned.again();
+        if (again != null) {
+            keyed.addAfter(job.key(), again.plusMillis(1));
+        }
+        Attempts attempts = new Attempts();
+        Set<String> stuck = remove(job, planned, attempts);
+        JobPlan.Decision decision =
+                stuck.isEmpty() ? planned : JobPlan.decide(job, mine, settled, stuck, backoff, now);
+        report(job, decision);
+        decision.release().forEach(pod -> attempts.run(() -> release(pod)));
+        attempts.run(() -> create(job, decision.create()));
+        attempts.finish();
+    }
+
+    /** Deletes pods in parallel, and returns the UIDs of those that stay. */
+    private Set<String> remove(Job job, JobPlan.Decision decision, Attempts attempts) {
+        Set<String> stuck = ConcurrentHashMap.newKeySet();
+        List<Runnable> tasks = new ArrayList<>();
+        boolean uncounted = !decision.drop().isEmpty();
+        for (Pod pod : uncounted ? decision.drop() : decision.delete()) {
+            stuck.add(pod.uid());
+            tasks.add(() -> {
+                if (uncounted) {
+                    release(pod);
+                }
+                control.delete(job, pod);
+                stuck.remove(pod.uid());
+            });
+        }
+        attempts.run(() -> SlowStart.all(tasks));
+        return stuck;
+    }
+
+    private void report(Job job, JobPlan.Decision decision) {
         if (!Trees.same(decision.status(), job.status())) {
             ObjectNode tree = job.copy();
             tree.set("status", decision.status());
-            KubeObject now = client.update(Resource.JOBS, tree, "status");
-            written.wrote(job.key(), now);
-            backoffs.put(job.key(), decision.backoff());
+            written.wrote(job.key(), client.update(Resource.JOBS, tree, "status"));
+            backoffs.put(job.key(), new Failures(job.uid(), decision.backoff()));
         }
         for (JobPlan.Event event : decision.events()) {
             if (event.warning()) {
@@ -135,26 +178,6 @@ public final class JobController implements Controller {
             } else {
                 events.normal(job, event.reason(), event.message());
             }
-        }
-        decision.release().forEach(this::release);
-        each(
-                decision.drop(),
-                pod -> {
-                    release(pod);
-                    control.delete(job, pod);
-                });
-        create(job, decision.create());
-    }
-
-    /**
-     * Runs the action for all pods in parallel. Throws the first failure after all have finished.
-     */
-    private static void each(List<Pod> pods, Consumer<Pod> action) {
-        List<Runnable> tasks = new ArrayList<>();
-        pods.forEach(pod -> tasks.add(() -> action.accept(pod)));
-        List<ApiException> failures = SlowStart.batch(tasks);
-        if (!failures.isEmpty()) {
-            throw failures.getFirst();
         }
     }
 

@@ -159,7 +159,7 @@ final class JobIndexes {
     /**
      * Active pods whose index the Job doesn't have, and all but one of those that share an index.
      */
-    List<Pod> superfluous(Instant now) {
+    List<Pod> superfluous() {
         List<Pod> superfluous = new ArrayList<>();
         Map<Integer, List<Pod>> byIndex = new TreeMap<>();
         for (Pod pod : pods.active()) {
@@ -170,10 +170,7 @@ final class JobIndexes {
             }
         }
         for (List<Pod> same : byIndex.values()) {
-            superfluous.addAll(
-                    same.size() < 2
-                            ? List.of()
-                            : DeletionOrder.choose(same, List.of(), same.size() - 1, now));
+            superfluous.addAll(DeletionOrder.youngest(same, same.size() - 1));
         }
         return superfluous;
     }

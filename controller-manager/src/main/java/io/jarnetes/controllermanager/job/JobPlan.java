@@ -37,7 +37,7 @@ final class JobPlan {
     record Creation(int index, int failures, int ignored) {}
 
     /**
-     * What to do, in the order of the components.
+     * What to do: first the deletions, then the status, then the rest.
      *
      * @param delete active pods of a Job that has ended; they are counted when they are gone
      * @param status the whole new status
@@ -66,6 +66,7 @@ final class JobPlan {
 
     private final Job job;
     private final JobPods pods;
+    private final Set<String> stuck;
     private final Instant now;
     private final ObjectNode status;
     private final ObjectNode uncounted;
@@ -84,7 +85,8 @@ final class JobPlan {
     private int failed;
     private @Nullable Duration again;
 
-    private JobPlan(Job job, List<Pod> owned, PodBackoff backoff, Instant now) {
+    private JobPlan(Job job, List<Pod> owned, Set<String> stuck, PodBackoff backoff, Instant now) {
+        this.stuck = stuck;
         this.job = job;
         this.pods = new JobPods(job, owned);
         this.now = now;
@@ -98,11 +100,17 @@ final class JobPlan {
     /**
      * @param owned the pods that the Job controls
      * @param settled whether the pods include all our earlier creations and deletions
+     * @param stuck the UIDs of pods that couldn't be deleted, and so stay active
      * @param backoff the one from the last step
      */
     static Decision decide(
-            Job job, List<Pod> owned, boolean settled, PodBackoff backoff, Instant now) {
-        JobPlan plan = new JobPlan(job, owned, backoff, now);
+            Job job,
+            List<Pod> owned,
+            boolean settled,
+            Set<String> stuck,
+            PodBackoff backoff,
+            Instant now) {
+        JobPlan plan = new JobPlan(job, owned, stuck, backoff, now);
         plan.decide(settled);
         return new Decision(
                 plan.delete,
@@ -126,13 +134,13 @@ final class JobPlan {
         if (end != null) {
             delete.addAll(active);
             // The Job can't be over while some of our creations aren't visible yet.
-            end = settled ? end : null;
+            end = settled && stuck.isEmpty() ? end : null;
         } else {
             boolean managed = settled && !job.deleting();
             if (managed) {
                 manage(suspended, active);
             }
-            if (complete(active.size() - drop.size() + create.size())) {
+            if (complete(active.size() - drop.size() + stuck.size() + create.size())) {
                 end =
                         new End(
                                 true,
@@ -225,7 +233,9 @@ final class JobPlan {
         if (seconds == null || job.suspended()) {
             return Optional.empty();
         }
-        return edited.startTime().map(start -> Duration.between(now, start.plusSeconds(seconds)));
+        // Bounded, so that the sum can't overflow.
+        long bounded = Math.min(seconds, Integer.MAX_VALUE);
+        return edited.startTime().map(start -> Duration.between(now, start.plusSeconds(bounded)));
     }
 
     private void sooner(Duration delay) {
@@ -284,11 +294,11 @@ final class JobPlan {
         List<Pod> excess = new ArrayList<>();
         List<Pod> left = new ArrayList<>(active);
         if (indexes != null) {
-            excess.addAll(indexes.superfluous(now));
+            excess.addAll(indexes.superfluous());
             left.removeAll(excess);
         }
         if (excess.size() < least) {
-            excess.addAll(DeletionOrder.choose(left, List.of(), least - excess.size(), now));
+            excess.addAll(DeletionOrder.youngest(left, least - excess.size()));
         }
         return excess;
     }
@@ -326,6 +336,7 @@ final class JobPlan {
         Set<String> leaving = new HashSet<>();
         delete.forEach(pod -> leaving.add(pod.uid()));
         drop.forEach(pod -> leaving.add(pod.uid()));
+        leaving.removeAll(stuck);
         List<Pod> left = active.stream().filter(pod -> !leaving.contains(pod.uid())).toList();
         Trees.putCount(status, "active", left.size());
         status.put("ready", (int) left.stream().filter(Pod::ready).count());

@@ -4,6 +4,7 @@ import io.jarnetes.kubemodel.CronSchedule;
 import io.jarnetes.kubemodel.objects.workloads.CronJob;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,12 +21,31 @@ record MissedRuns(@Nullable Instant due, boolean many, boolean senseless) {
 
     /** Looks back no further than startingDeadlineSeconds. */
     static MissedRuns of(CronJob cronJob, CronSchedule schedule, Instant now) {
-        Instant since = cronJob.lastScheduleTime().orElse(cronJob.creationTimestamp());
+        Instant since = lastRun(cronJob);
         Long deadline = cronJob.startingDeadlineSeconds();
-        if (deadline != null) {
-            Instant earliest = now.minusSeconds(deadline);
-            since = since.isBefore(earliest) ? earliest : since;
+        if (deadline != null && deadline <= Duration.between(since, now).toSeconds()) {
+            since = now.minusSeconds(deadline);
         }
+        return after(since, schedule, now);
+    }
+
+    /**
+     * When the next run is due. With {@code @every}, that depends on the last run and not on the
+     * time of asking.
+     */
+    static Optional<Instant> next(CronJob cronJob, CronSchedule schedule, Instant now) {
+        Instant last = lastRun(cronJob);
+        Instant due = after(last, schedule, now).due();
+        return schedule.next(due == null ? last : due)
+                .filter(now::isBefore)
+                .or(() -> schedule.next(now));
+    }
+
+    private static Instant lastRun(CronJob cronJob) {
+        return cronJob.lastScheduleTime().orElse(cronJob.creationTimestamp());
+    }
+
+    private static MissedRuns after(Instant since, CronSchedule schedule, Instant now) {
         Instant first = schedule.next(since).orElse(null);
         if (first == null) {
             return new MissedRuns(null, false, true);
@@ -54,6 +74,6 @@ record MissedRuns(@Nullable Instant due, boolean many, boolean senseless) {
             due = next;
             next = schedule.next(next).orElse(null);
         }
-        return new MissedRuns(due, count > MANY, false);
+        return new MissedRuns(due, due != null && count > MANY, false);
     }
 }

@@ -2,8 +2,7 @@ package io.jarnetes.controllermanager.job;
 
 import io.jarnetes.kubemodel.parts.SuccessRule;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /** spec.successPolicy: when an indexed Job has done enough to end. */
@@ -14,7 +13,8 @@ final class SuccessPolicy {
     /**
      * @return a text about the rule that is met; null for none
      */
-    static @Nullable String met(List<SuccessRule> rules, int completions, Set<Integer> succeeded) {
+    static @Nullable String met(
+            List<SuccessRule> rules, int completions, SortedSet<Integer> succeeded) {
         int index = 0;
         for (SuccessRule rule : rules) {
             if (!succeeded.isEmpty() && met(rule, succeeded, completions)) {
@@ -25,17 +25,18 @@ final class SuccessPolicy {
         return null;
     }
 
-    private static boolean met(SuccessRule rule, Set<Integer> succeeded, int completions) {
+    private static boolean met(SuccessRule rule, SortedSet<Integer> succeeded, int completions) {
         Long count = rule.succeededCount();
         if (!rule.namesIndexes()) {
             return count != null && succeeded.size() >= count;
         }
-        Set<Integer> wanted = CompletedIndexes.parse(rule.succeededIndexes(), completions);
-        if (wanted.isEmpty()) {
-            return false;
+        long wanted = 0;
+        long both = 0;
+        for (CompletedIndexes.Range range :
+                CompletedIndexes.ranges(rule.succeededIndexes(), completions)) {
+            wanted += range.end() - range.first();
+            both += succeeded.subSet(range.first(), range.end()).size();
         }
-        Set<Integer> both = new TreeSet<>(wanted);
-        both.retainAll(succeeded);
-        return both.size() == wanted.size() || count != null && both.size() >= count;
+        return wanted > 0 && (both == wanted || count != null && both >= count);
     }
 }

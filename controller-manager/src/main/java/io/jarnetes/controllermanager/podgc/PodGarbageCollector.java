@@ -1,5 +1,6 @@
 package io.jarnetes.controllermanager.podgc;
 
+import io.jarnetes.controllermanager.framework.Attempts;
 import io.jarnetes.controllermanager.framework.Controller;
 import io.jarnetes.controllermanager.framework.ControllerContext;
 import io.jarnetes.kubeclient.ApiClient;
@@ -14,6 +15,7 @@ import io.jarnetes.kubemodel.objects.Pod;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -59,27 +61,30 @@ public final class PodGarbageCollector implements Controller {
     public static Controller start(ControllerContext context) {
         PodGarbageCollector controller = idle(context);
         controller.loop.start();
-        controller.loop.addAfter(CHECK, PERIOD);
+        controller.loop.add(CHECK);
         return controller;
     }
 
     private void again() {
-        loop.addAfter(CHECK, PERIOD);
-        collect();
+        try {
+            collect();
+        } finally {
+            // Counted from the end, so that the quarantine is over after exactly two periods.
+            loop.addAfter(CHECK, PERIOD);
+        }
     }
 
+    /** A pod that can't be deleted doesn't keep the others. */
     void collect() {
         List<Pod> all = Pod.all(pods.list());
-        if (threshold > 0) {
-            tooMany(all, threshold).forEach(this::end);
-        }
-        all.stream().filter(this::outOfService).forEach(this::end);
-        orphans(all);
-        for (Pod pod : all) {
-            if (pod.deleting() && !pod.bound()) {
-                end(pod);
-            }
-        }
+        List<Pod> ended = new ArrayList<>(threshold > 0 ? tooMany(all, threshold) : List.of());
+        all.stream()
+                .filter(pod -> outOfService(pod) || pod.deleting() && !pod.bound())
+                .forEach(ended::add);
+        Attempts attempts = new Attempts();
+        ended.forEach(pod -> attempts.run(() -> end(pod, List.of())));
+        orphans(all, attempts);
+        attempts.finish();
     }
 
     /**
@@ -112,7 +117,7 @@ public final class PodGarbageCollector implements Controller {
         return finished.subList(0, Math.max(0, finished.size() - threshold));
     }
 
-    private void orphans(List<Pod> all) {
+    private void orphans(List<Pod> all, Attempts attempts) {
         Set<String> gone = new HashSet<>();
         for (Pod pod : all) {
             String node = pod.nodeName();
@@ -130,22 +135,21 @@ public final class PodGarbageCollector implements Controller {
             }
             for (Pod pod : all) {
                 if (pod.nodeName().equals(node)) {
-                    fail(
-                            pod,
-                            List.of(
-                                    Condition.disruptionTarget(
+                    ObjectNode condition =
+                            Condition.disruptionTarget(
                                             clock.instant(),
                                             "DeletionByPodGC",
-                                            "PodGC: node no longer exists")));
-                    delete(pod);
+                                            "PodGC: node no longer exists")
+                                    .put("observedGeneration", pod.generation());
+                    attempts.run(() -> end(pod, List.of(condition)));
                 }
             }
         }
     }
 
     /** Marks the pod as failed, since nobody reports on it any more, and deletes it. */
-    private void end(Pod pod) {
-        fail(pod, List.of());
+    private void end(Pod pod, List<ObjectNode> conditions) {
+        fail(pod, conditions);
         delete(pod);
     }
 
@@ -153,7 +157,7 @@ public final class PodGarbageCollector implements Controller {
         if (pod.finished()) {
             return;
         }
-        ObjectNode status = Json.of("phase", "Failed");
+        ObjectNode status = Json.of("phase", "Failed", "observedGeneration", pod.generation());
         if (!conditions.isEmpty()) {
             status.set("conditions", Json.tree(conditions));
         }

@@ -141,10 +141,7 @@ public final class ReplicaSetController {
             for (Pod pod : DeletionOrder.choose(active, related(set), count, clock.instant())) {
                 deletions.add(() -> control.delete(set, pod));
             }
-            List<ApiException> failures = SlowStart.batch(deletions);
-            if (!failures.isEmpty()) {
-                throw failures.getFirst();
-            }
+            SlowStart.all(deletions);
         }
     }
 

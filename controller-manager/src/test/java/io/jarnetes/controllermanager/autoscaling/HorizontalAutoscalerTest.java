@@ -7,6 +7,7 @@ import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
+import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -96,5 +97,15 @@ class HorizontalAutoscalerTest {
         autoscaler("web");
         condition("ScalingActive", "ScalingDisabled");
         assertThat(replicas()).isZero();
+    }
+
+    @Test
+    void keepsScalingWhileAFinalizerHoldsIt() {
+        deployment(0);
+        autoscaler("web");
+        world.delete(HPA, "h", "Foreground");
+        deployment(9);
+        world.advance(Duration.ofSeconds(15));
+        assertThat(replicas()).isEqualTo(4);
     }
 }

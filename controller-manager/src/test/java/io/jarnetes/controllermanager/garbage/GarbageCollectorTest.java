@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 
 class GarbageCollectorTest {
@@ -311,5 +312,50 @@ class GarbageCollectorTest {
         world.advance(Duration.ofSeconds(1));
         world.until("the owner to go", () -> left().isEmpty());
         assertThat(world.get(Resource.LEASES, "kept").owners()).isEmpty();
+    }
+
+    @Test
+    void theRemainingReferencesStayAsTheyWere() {
+        thing("kept", false);
+        thing("child", true, "kept", "gone");
+        JsonNode kept =
+                world.get(Resource.CONFIG_MAPS, "child").at("metadata", "ownerReferences").path(0);
+        start();
+        assertThat(world.get(Resource.CONFIG_MAPS, "child").at("metadata", "ownerReferences"))
+                .containsExactly(kept);
+    }
+
+    @Test
+    void aDependentThatCannotBeOrphanedDoesNotKeepTheOthers() {
+        thing("owner", false);
+        thing("a", false, "owner");
+        thing("b", false, "owner");
+        start();
+        world.server().forbid("PATCH configmaps ns/a");
+        world.delete(Resource.CONFIG_MAPS, "owner", "Orphan");
+        world.settle();
+        assertThat(owned())
+                .isEqualTo(Map.of("owner", Set.of(), "a", Set.of("owner"), "b", Set.of()));
+    }
+
+    @Test
+    void aForegroundDeletionWaitsForDependentsThatAreListedLater() {
+        // More resources than are followed in one round, and the dependent's comes last.
+        for (int i = 0; i < 100; i++) {
+            world.server()
+                    .serve(new Resource("example.com", "v1", "thing" + i + "s", "Thing" + i, true));
+        }
+        Resource last = new Resource("z.example.com", "v1", "lasts", "Last", true);
+        world.server().serve(last);
+        thing("owner", false);
+        world.put(
+                last,
+                "{metadata: {namespace: ns, name: child, finalizers: [x/y], ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: owner, uid: uid-owner, blockOwnerDeletion: true}]}}");
+        world.delete(Resource.CONFIG_MAPS, "owner", "Foreground");
+        start();
+        world.advance(Duration.ofSeconds(2));
+        world.advance(Duration.ofSeconds(1));
+        assertThat(world.get(last, "child").deleting()).isTrue();
+        assertThat(left()).containsExactly("owner");
     }
 }

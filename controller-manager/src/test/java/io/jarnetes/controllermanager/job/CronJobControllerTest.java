@@ -203,4 +203,59 @@ class CronJobControllerTest {
         world.until("a run", () -> active() == 1);
         assertThat(world.gone(Resource.JOBS, "mine")).isFalse();
     }
+
+    private void edit(String spec) {
+        world.edit(Resource.CRON_JOBS, "c", "{spec: {%s}}".formatted(spec));
+        world.settle();
+    }
+
+    @Test
+    void aJobThatCannotBeDeletedDoesNotStopTheNextRun() {
+        cronJob("failedJobsHistoryLimit: 0");
+        minute();
+        world.server().forbid("DELETE jobs");
+        end(first(), "Failed", "");
+        minute();
+        assertThat(jobs()).isEqualTo(2);
+        assertThat(active()).isEqualTo(1);
+    }
+
+    @Test
+    void theStatusIsWrittenEvenIfTheNextJobIsRefused() {
+        cronJob("concurrencyPolicy: Allow");
+        minute();
+        world.server().forbid("POST jobs");
+        minute();
+        end(first(), "Complete", "");
+        world.until("no active Job", () -> active() == 0);
+    }
+
+    @Test
+    void aNewScheduleBeginsWithItsNextRun() {
+        cronJob("concurrencyPolicy: Allow");
+        edit("schedule: '@yearly'");
+        world.advance(Duration.ofMinutes(7));
+        edit("schedule: '*/2 * * * *'");
+        assertThat(jobs()).isZero();
+        minute();
+        assertThat(jobs()).isEqualTo(1);
+    }
+
+    @Test
+    void anIntervalCountsFromTheLastRun() {
+        cronJob("concurrencyPolicy: Allow");
+        edit("schedule: '@every 10m'");
+        minute();
+        world.advance(Duration.ofMinutes(9));
+        assertThat(jobs()).isEqualTo(1);
+    }
+
+    @Test
+    void aJobGetsOnlyLabelsAndAnnotationsFromItsTemplate() {
+        cronJob("startingDeadlineSeconds: " + Long.MAX_VALUE);
+        edit("jobTemplate: {metadata: {labels: {a: b}, finalizers: [x/y]}}");
+        minute();
+        assertThat(first().labels()).containsOnlyKeys("a");
+        assertThat(first().finalizers()).isEmpty();
+    }
 }

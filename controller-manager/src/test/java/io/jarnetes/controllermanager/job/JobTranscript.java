@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -153,7 +154,12 @@ final class JobTranscript implements Transcripts.Interpreter {
         }
         JobPlan.Decision decision =
                 JobPlan.decide(
-                        new Job(job), Pod.all(List.copyOf(pods.values())), settled, backoff, now);
+                        new Job(job),
+                        Pod.all(List.copyOf(pods.values())),
+                        settled,
+                        Set.of(),
+                        backoff,
+                        now);
         List<String> out = new ArrayList<>();
         names(out, "delete", decision.delete());
         names(out, "release", decision.release());

@@ -145,4 +145,16 @@ class PodGarbageCollectorTest {
                 .extracting(KubeObject::name)
                 .containsExactly("evicted", "a", "old");
     }
+
+    @Test
+    void aPodThatCannotBeDeletedDoesNotKeepTheOthers() {
+        put("a", "ghost", "");
+        put("b", "ghost", "");
+        world.server().forbid("DELETE pods ns/a");
+        world.start(PodGarbageCollector::start);
+        world.advance(Duration.ofSeconds(20));
+        world.advance(Duration.ofSeconds(20));
+        assertThat(get("b").deleting()).isTrue();
+        assertThat(get("b").observedGeneration()).isEqualTo(1);
+    }
 }
