@@ -5,6 +5,7 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.OwnerReference;
 import io.jarnetes.kubemodel.Toleration;
 import io.jarnetes.kubemodel.objects.Pod;
+import io.jarnetes.kubemodel.parts.Container;
 import io.jarnetes.kubemodel.parts.PodVolume;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,8 +68,21 @@ public record PodInfo(
 
     /** A pod with requests of its own gets defaults only for what it doesn't request at all. */
     private static Resources assumed(Pod pod, Resources requests) {
+        if (needNoDefaults(pod.containers()) && needNoDefaults(pod.initContainers())) {
+            return requests;
+        }
         Resources assumed = Resources.requested(pod, ASSUMED);
         return pod.requests().isEmpty() ? assumed : requests.or(assumed);
+    }
+
+    private static boolean needNoDefaults(List<Container> containers) {
+        for (Container container : containers) {
+            if (!container.requests().has(Resources.CPU)
+                    || !container.requests().has(Resources.MEMORY)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static List<Mount> mounts(Pod pod) {
