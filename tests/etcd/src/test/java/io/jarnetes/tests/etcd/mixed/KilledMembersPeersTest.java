@@ -5,6 +5,7 @@ import io.jarnetes.tests.etcd.mixed.cluster.Implementation;
 import io.jarnetes.tests.etcd.mixed.cluster.Node;
 import io.jarnetes.tests.etcd.mixed.cluster.Settings;
 import io.jarnetes.tests.etcd.mixed.cluster.Upstream;
+import io.jarnetes.tests.etcd.mixed.history.Load;
 import io.jarnetes.tests.support.Seeds;
 import java.nio.file.Path;
 import java.util.List;

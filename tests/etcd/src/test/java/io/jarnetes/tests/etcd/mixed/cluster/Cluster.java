@@ -33,6 +33,7 @@ public final class Cluster implements AutoCloseable {
     private final Upstream upstream;
     private final Settings settings;
     private final EtcdRuntime runtime = EtcdRuntime.create(LOOP_THREADS);
+    private final PeerNetwork network = new PeerNetwork();
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
     private final Map<String, Endpoint> endpoints = new ConcurrentHashMap<>();
 
@@ -73,12 +74,11 @@ public final class Cluster implements AutoCloseable {
 
     private Node place(String name, Implementation implementation) {
         String scheme = settings.tls() == null ? "http" : "https";
-        return new Node(
-                name,
-                implementation,
-                dir,
-                "http://127.0.0.1:" + ports.next(),
-                scheme + "://127.0.0.1:" + ports.next());
+        String clientUrl = "http://127.0.0.1:" + ports.next();
+        int listening = ports.next();
+        int advertised = settings.proxies() ? network.proxy(listening) : listening;
+        String host = scheme + "://127.0.0.1:";
+        return new Node(name, implementation, dir, clientUrl, host + advertised, host + listening);
     }
 
     private void begin(Node node, Implementation implementation, String state) throws IOException {
@@ -103,7 +103,7 @@ public final class Cluster implements AutoCloseable {
         flags.add("--data-dir=" + node.data());
         flags.add("--listen-client-urls=" + node.clientUrl());
         flags.add("--advertise-client-urls=" + node.clientUrl());
-        flags.add("--listen-peer-urls=" + node.peerUrl());
+        flags.add("--listen-peer-urls=" + node.listenPeerUrl());
         flags.add("--initial-advertise-peer-urls=" + node.peerUrl());
         flags.add(
                 "--initial-cluster="
@@ -139,6 +139,11 @@ public final class Cluster implements AutoCloseable {
 
     public Upstream upstream() {
         return upstream;
+    }
+
+    /** Has an effect only {@linkplain Settings#withProxies with proxies}. */
+    public PeerNetwork network() {
+        return network;
     }
 
     public List<Node> nodes() {
@@ -220,7 +225,7 @@ public final class Cluster implements AutoCloseable {
                             "member", "add", name, "--peer-urls=" + node.peerUrl(), "--learner"
                         }
                         : new String[] {"member", "add", name, "--peer-urls=" + node.peerUrl()};
-        patiently(words);
+        patiently("Peer URLs already exists", words);
         return node;
     }
 
@@ -238,13 +243,17 @@ public final class Cluster implements AutoCloseable {
         return membersOf(member).stream().anyMatch(m -> m.getPeerURLs(0).equals(other.peerUrl()));
     }
 
-    /** Repeats a command until the cluster considers itself healthy enough for it. */
-    private void patiently(String... words) {
+    /**
+     * Repeats a command until the cluster considers itself healthy enough for it.
+     *
+     * @param done the error if an attempt that timed out has taken effect
+     */
+    private void patiently(String done, String... words) {
         Eventually.until(
                 String.join(" ", words),
                 () -> {
                     Etcdctl.Outcome outcome = ctl().attempt(words);
-                    if (!outcome.ok()) {
+                    if (!outcome.ok() && !outcome.out().contains(done)) {
                         throw new AssertionError(outcome.out());
                     }
                     return true;
@@ -252,22 +261,14 @@ public final class Cluster implements AutoCloseable {
     }
 
     public void promote(Node node) {
-        patiently("member", "promote", hexId(node));
+        patiently("can only promote a learner member\n", "member", "promote", hexId(node));
     }
 
     /** Removes a member, which then stops by itself. */
     public void remove(Node node) {
         String id = hexId(node);
         nodes.remove(node);
-        Eventually.until(
-                "the removal of " + node,
-                () -> {
-                    Etcdctl.Outcome outcome = ctl().attempt("member", "remove", id);
-                    if (!outcome.ok() && !outcome.out().contains("member not found")) {
-                        throw new AssertionError(outcome.out());
-                    }
-                    return true;
-                });
+        patiently("member not found", "member", "remove", id);
         node.running().awaitEnd();
     }
 
@@ -357,6 +358,7 @@ public final class Cluster implements AutoCloseable {
                 end(node);
             }
         }
+        network.close();
         runtime.close();
     }
 

@@ -3,28 +3,29 @@ package io.jarnetes.tests.etcd.mixed.cluster;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A member of the cluster: its name, data directory and two URLs, and the running program, if any.
- */
+/** A member of the cluster: its name, data directory and URLs, and the running program, if any. */
 public final class Node {
     private final String name;
     private final Path folder;
     private final String clientUrl;
     private final String peerUrl;
+    private final String listenPeerUrl;
     private Implementation implementation;
-    private @Nullable Running running;
+    private volatile @Nullable Running running;
 
     Node(
             String name,
             Implementation implementation,
             Path folder,
             String clientUrl,
-            String peerUrl) {
+            String peerUrl,
+            String listenPeerUrl) {
         this.name = name;
         this.implementation = implementation;
         this.folder = folder;
         this.clientUrl = clientUrl;
         this.peerUrl = peerUrl;
+        this.listenPeerUrl = listenPeerUrl;
     }
 
     public String name() {
@@ -49,6 +50,11 @@ public final class Node {
 
     public String peerUrl() {
         return peerUrl;
+    }
+
+    /** Differs from {@link #peerUrl} behind a proxy. */
+    String listenPeerUrl() {
+        return listenPeerUrl;
     }
 
     void runs(Implementation whose, Running member) {

@@ -1,8 +1,10 @@
 package io.jarnetes.tests.etcd.mixed.cluster;
 
+import io.jarnetes.tests.support.Tools;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A member that is a process. */
@@ -38,6 +40,11 @@ final class ProcessMember implements Running {
     public void kill() {
         process.destroyForcibly();
         awaitEnd();
+    }
+
+    @Override
+    public void signal(String name) {
+        Tools.of(Map.of()).ok("kill -" + name + " " + process.pid());
     }
 
     @Override

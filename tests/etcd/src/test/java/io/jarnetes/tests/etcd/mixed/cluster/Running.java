@@ -8,6 +8,11 @@ public interface Running {
     /** Kills it without warning. */
     void kill();
 
+    /** Sends it a signal, such as STOP or CONT. */
+    default void signal(String name) {
+        throw new UnsupportedOperationException("only a process takes signals");
+    }
+
     boolean isAlive();
 
     /** Waits until it has ended by itself, and returns its exit status. */

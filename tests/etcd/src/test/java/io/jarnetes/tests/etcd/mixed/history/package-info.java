@@ -1,0 +1,9 @@
+/**
+ * Records what clients and watches see of a cluster ({@link
+ * io.jarnetes.tests.etcd.mixed.history.Load}), and has Porcupine check it for linearizability. The
+ * model of etcd is in {@code hack/lib/porcupine}.
+ */
+@NullMarked
+package io.jarnetes.tests.etcd.mixed.history;
+
+import org.jspecify.annotations.NullMarked;
