@@ -98,6 +98,10 @@ final class ClusterWatch {
         public void updated(KubeObject old, KubeObject now) {
             Pod before = new Pod(old);
             Pod after = new Pod(now);
+            if (before.bound() && !after.bound()) {
+                // Somebody has restored the pod in etcd.
+                gone(before);
+            }
             if (ours(after)) {
                 PodInfo pod = PodInfo.of(after);
                 boolean wanted =

@@ -76,6 +76,17 @@ class SchedulerTest {
     }
 
     @Test
+    void aPodThatIsRestoredToItsUnboundStateIsBoundAgain() {
+        world.pod("p", "1", "");
+        KubeObject unbound = world.pod("p");
+        world.node("a", "1");
+        world.until("bound", () -> world.where("p").equals("a"));
+        world.settle();
+        world.store().put(Resource.PODS, unbound);
+        world.until("bound again", () -> world.where("p").equals("a"));
+    }
+
+    @Test
     void reportsThatThereAreNoNodes() {
         world.pod("p", "1", "");
         world.until(
