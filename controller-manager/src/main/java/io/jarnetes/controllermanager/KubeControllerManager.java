@@ -1,5 +1,6 @@
 package io.jarnetes.controllermanager;
 
+import io.jarnetes.base.Activity;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.flags.Flag;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The program {@code kube-controller-manager}, with upstream's flags and exit statuses. */
@@ -39,9 +41,16 @@ public final class KubeControllerManager implements Program {
                     "cluster-signing-legacy-unknown",
                     "kubernetes.io/legacy-unknown");
 
+    private volatile Supplier<List<Activity>> activities = List::of;
+
     @Override
     public String name() {
         return NAME;
+    }
+
+    @Override
+    public List<Activity> activities() {
+        return activities.get();
     }
 
     @Override
@@ -71,9 +80,10 @@ public final class KubeControllerManager implements Program {
      * Returns 1 when the Lease is lost or a controller can't go on, 0 when the program was asked to
      * stop.
      */
-    private static int run(ControllerManagerConfig config, Log log, Invocation invocation)
+    private int run(ControllerManagerConfig config, Log log, Invocation invocation)
             throws IOException {
         try (ControllerManager manager = ControllerManager.start(config, invocation.time(), log)) {
+            activities = manager.supervisor()::activities;
             CompletableFuture.anyOf(manager.lost().exceptionally(e -> null), invocation.stop())
                     .join();
             return manager.lost().isDone() ? 1 : 0;

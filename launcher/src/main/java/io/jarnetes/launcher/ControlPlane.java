@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +67,7 @@ public final class ControlPlane implements AutoCloseable {
     private final AdministratorKey administratorKey;
     private final EtcdMembers members = new EtcdMembers();
     private final ServerTime time = new ServerTime();
+    private final List<Program> running = new CopyOnWriteArrayList<>();
     private final DockerWorkers workers;
     private final Components components;
     private @Nullable Snapshots snapshots;
@@ -189,7 +191,11 @@ public final class ControlPlane implements AutoCloseable {
         if (program == null) {
             throw new IllegalStateException("no program " + line.program());
         }
-        return Component.start(line, program.get(), directory.logs(), time);
+        Program started = program.get();
+        running.add(started);
+        Component component = Component.start(line, started, directory.logs(), time);
+        component.ended().whenComplete((_, _) -> running.remove(started));
+        return component;
     }
 
     private void record(List<ComponentStatus> statuses) {
@@ -349,7 +355,8 @@ public final class ControlPlane implements AutoCloseable {
 
     /**
      * Restores all objects to a saved state within milliseconds, bypassing finalizers and graceful
-     * deletion. Watches see the changes.
+     * deletion. Watches see the changes. Controllers, scheduler and nodes have seen them, and are
+     * at rest, when this returns.
      */
     public void reset(String name) {
         snapshots().reset(name);
@@ -375,7 +382,7 @@ public final class ControlPlane implements AutoCloseable {
     private synchronized Snapshots snapshots() {
         requireTemporary();
         if (snapshots == null) {
-            snapshots = new Snapshots(etcdEndpoints(), insecureEtcd() ? null : pki());
+            snapshots = new Snapshots(etcdEndpoints(), insecureEtcd() ? null : pki(), running);
         }
         return snapshots;
     }

@@ -1,5 +1,6 @@
 package io.jarnetes.node;
 
+import io.jarnetes.base.Activity;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.flags.Flag;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -60,9 +62,16 @@ public final class NodeProgram implements Program {
     private final Flag<Integer> verbosity = flags.integer("v", 0, "Log verbosity.");
     private final Flag<Boolean> help = flags.bool("help", false, "Print this text.");
 
+    private volatile Supplier<List<Activity>> activities = List::of;
+
     @Override
     public String name() {
         return "node";
+    }
+
+    @Override
+    public List<Activity> activities() {
+        return activities.get();
     }
 
     @Override
@@ -104,6 +113,7 @@ public final class NodeProgram implements Program {
                         logAddress(),
                         tainted.get());
         try (SimulatedNodes running = SimulatedNodes.start(config, invocation.time(), log)) {
+            activities = running.supervisor()::activities;
             running.ready().thenRun(() -> log.info("Nodes are ready", "count", nodes.size()));
             CompletableFuture.anyOf(running.failed().exceptionally(e -> null), invocation.stop())
                     .join();

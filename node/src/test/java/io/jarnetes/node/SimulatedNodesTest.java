@@ -216,6 +216,20 @@ class SimulatedNodesTest {
         assertThat(event.text("involvedObject", "fieldPath")).isEqualTo("spec.containers{c}");
     }
 
+    @Test
+    void aPodThatIsRestoredWhileItTerminatesKeepsRunning() {
+        start("a");
+        pod("p", "a", "");
+        cluster.until("the pod to run", () -> runs("p"));
+        KubeObject saved = pod("p");
+        store.delete(Resource.PODS, "ns", "p", Trees.object());
+        cluster.settle();
+        assertThat(pod("p").deleting()).isTrue();
+        store.put(Resource.PODS, saved);
+        cluster.advance(STOPPING);
+        assertThat(pod("p").status()).isEqualTo(saved.status());
+    }
+
     private Set<String> reasons() {
         Set<String> reasons = new HashSet<>();
         store.list(Resource.EVENTS, "ns").forEach(event -> reasons.add(event.text("reason")));

@@ -1,5 +1,6 @@
 package io.jarnetes.scheduler;
 
+import io.jarnetes.base.Activity;
 import io.jarnetes.base.GoPlatform;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** The program {@code kube-scheduler}, with upstream's flags and exit statuses. */
 public final class KubeScheduler implements Program {
@@ -22,9 +24,16 @@ public final class KubeScheduler implements Program {
     private static final String NAME = "kube-scheduler";
     private static final int SECURE_PORT = 10259;
 
+    private volatile Supplier<List<Activity>> activities = List::of;
+
     @Override
     public String name() {
         return NAME;
+    }
+
+    @Override
+    public List<Activity> activities() {
+        return activities.get();
     }
 
     @Override
@@ -91,9 +100,9 @@ public final class KubeScheduler implements Program {
      * Returns 1 when the Lease is lost or scheduling can't go on, 0 when the program was asked to
      * stop.
      */
-    private static int run(SchedulerConfig config, Log log, Invocation invocation)
-            throws IOException {
+    private int run(SchedulerConfig config, Log log, Invocation invocation) throws IOException {
         try (Scheduler scheduler = Scheduler.start(config, invocation.time(), log)) {
+            activities = scheduler.supervisor()::activities;
             CompletableFuture.anyOf(scheduler.lost().exceptionally(e -> null), invocation.stop())
                     .join();
             return scheduler.lost().isDone() ? 1 : 0;

@@ -88,7 +88,7 @@ public final class GarbageCollector implements Controller {
         GarbageCollector garbage = new GarbageCollector(context);
         garbage.checks.start();
         garbage.orphans.start();
-        garbage.resources.start();
+        garbage.resources.readOnly().start();
         context.afterFirstRound(() -> garbage.resources.addAfter(SYNC, FIRST_SYNC));
         return garbage;
     }

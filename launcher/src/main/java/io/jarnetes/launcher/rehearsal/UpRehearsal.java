@@ -86,7 +86,7 @@ final class UpRehearsal {
 
     /** What most labs and tests begin with: a snapshot, and a Deployment in a new namespace. */
     private static void firstTest(ApiClient api, PkiDirectory pki, String etcd) throws IOException {
-        try (Snapshots snapshots = new Snapshots(List.of(etcd), pki)) {
+        try (Snapshots snapshots = new Snapshots(List.of(etcd), pki, List.of())) {
             snapshots.save(NAME);
             api.create(Resource.NAMESPACES, "", Json.of("metadata", Json.of("name", NAME)));
             await(() -> api.find(Resource.SERVICE_ACCOUNTS, NAME, "default").isPresent());

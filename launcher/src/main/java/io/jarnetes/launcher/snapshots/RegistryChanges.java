@@ -15,7 +15,10 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** Watches every write below {@code /registry}, to find out when the controllers are idle. */
+/**
+ * Watches every write below {@code /registry}, to find out when nobody writes. This is all that a
+ * reset knows of writers other than its {@link Activities}.
+ */
 final class RegistryChanges implements WatchListener {
 
     private static final long ASK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -25,7 +28,6 @@ final class RegistryChanges implements WatchListener {
 
     private static final long LONGEST_QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final OrphanCollector orphans;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition heard = lock.newCondition();
     private final Set<String> awaited = new HashSet<>();
@@ -33,13 +35,6 @@ final class RegistryChanges implements WatchListener {
     private long lastWrite;
     private volatile String lastKey = "";
     private @Nullable EtcdException failure;
-
-    /**
-     * @param orphans receives every write
-     */
-    RegistryChanges(OrphanCollector orphans) {
-        this.orphans = orphans;
-    }
 
     /**
      * Waits until nothing has been written for a while. That time begins when all writes up to a
@@ -63,8 +58,7 @@ final class RegistryChanges implements WatchListener {
             }
             // If etcd took long to answer, the machine is busy, and controllers need longer to
             // react, too.
-            long left =
-                    Math.clamp(2 * (System.nanoTime() - asked), QUIET_NANOS, LONGEST_QUIET_NANOS);
+            long left = Math.clamp(System.nanoTime() - asked, QUIET_NANOS, LONGEST_QUIET_NANOS);
             while (lastWrite <= revision && failure == null && left > 0) {
                 left = heard.awaitNanos(left);
             }
@@ -114,7 +108,6 @@ final class RegistryChanges implements WatchListener {
 
     @Override
     public void onEvents(long revision, List<Event> events) {
-        events.forEach(orphans::show);
         lock.lock();
         try {
             for (Event event : events) {

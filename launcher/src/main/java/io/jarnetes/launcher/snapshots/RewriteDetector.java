@@ -13,7 +13,10 @@ import java.util.Map;
  */
 final class RewriteDetector {
 
-    /** A stale controller can write the same object twice or so, until its informer catches up. */
+    /**
+     * A stale controller of the user can write the same object twice or so, until its informer
+     * catches up.
+     */
     static final int ROUNDS = 5;
 
     /** Events don't count: a recorder writes one Event again for each similar thing it reports. */

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.snapshots;
 
+import io.jarnetes.base.Program;
 import io.jarnetes.controllermanager.ControllerManager;
 import io.jarnetes.etcd.client.ClientTls;
 import io.jarnetes.etcd.client.EtcdClient;
@@ -34,9 +35,11 @@ import org.jspecify.annotations.Nullable;
  * finalizers, graceful deletion and admission. API servers follow etcd as always, so watches see
  * the changes.
  *
- * <p>Controllers, scheduler and nodes may still react to changes that a reset has undone. So the
- * reset continues until nobody has written for a moment, and undoes such reactions as well. Their
- * reactions to the saved state itself stay ({@link RewriteDetector}).
+ * <p>Controllers and nodes are paused until their informers show the whole restored state, because
+ * they would repair a part of it. Events, bindings and other clients' writes may still be on their
+ * way. So the reset continues until all {@link Activities} are at rest and nobody has written for a
+ * moment, and undoes such writes as well. Reactions to the saved state itself stay ({@link
+ * RewriteDetector}).
  */
 public final class Snapshots implements AutoCloseable {
 
@@ -51,21 +54,17 @@ public final class Snapshots implements AutoCloseable {
 
     private final EventLoopGroup loops;
     private final EtcdClient client;
-    private final OrphanCollector orphans;
-    private final RegistryChanges changes;
+    private final Activities activities;
+    private final RegistryChanges changes = new RegistryChanges();
     private final WatchClient.Watch watch;
-    private final TreeMap<String, Snapshot> saved = new TreeMap<>();
-
-    /**
-     * @param ids the UIDs of all objects, and those that they mention
-     * @param revision the revision at which it was saved
-     */
-    private record Snapshot(List<KeyValue> kvs, Set<String> ids, long revision) {}
+    private final TreeMap<String, List<KeyValue>> saved = new TreeMap<>();
 
     /**
      * @param pki keys and certificates; null if etcd speaks plain HTTP
+     * @param running the programs of the control plane; kept current by the caller
      */
-    public Snapshots(List<String> endpoints, @Nullable PkiDirectory pki) {
+    public Snapshots(List<String> endpoints, @Nullable PkiDirectory pki, List<Program> running) {
+        activities = new Activities(running, LIMIT);
         loops =
                 new MultiThreadIoEventLoopGroup(
                         1, new DefaultThreadFactory("snapshots", true), NioIoHandler.newFactory());
@@ -81,8 +80,6 @@ public final class Snapshots implements AutoCloseable {
                                                 pki.certificate("etcd/healthcheck-client"),
                                                 pki.key("etcd/healthcheck-client"))),
                         loops);
-        orphans = new OrphanCollector(client.kv()::txn);
-        changes = new RegistryChanges(orphans);
         OpResult.Range accounts = read(ACCOUNTS);
         changes.expect(missingAccounts(accounts.kvs()));
         watch =
@@ -101,14 +98,13 @@ public final class Snapshots implements AutoCloseable {
     }
 
     /**
-     * Saves the state as soon as nobody has written for a moment. The first state waits for all
-     * ServiceAccounts of controllers: a later reset would delete those that were created
-     * afterwards.
+     * Saves the state as soon as it has settled. The first state waits for all ServiceAccounts of
+     * controllers: a later reset would delete those that were created afterwards.
      */
     public synchronized void save(String name) {
         changes.awaitExpected(ACCOUNTS_LIMIT);
-        OpResult.Range now = quietState(new ProgressTimeout(LIMIT));
-        saved.put(name, new Snapshot(now.kvs(), ObjectIds.in(now.kvs()), now.header().revision()));
+        awaitSettled(new ProgressTimeout(LIMIT));
+        saved.put(name, read(Restoration.PREFIX).kvs());
     }
 
     /**
@@ -117,7 +113,7 @@ public final class Snapshots implements AutoCloseable {
      * @throws UserException if there is none with this name, or if others don't stop writing
      */
     public synchronized void reset(String name) {
-        Snapshot then = saved.get(name);
+        List<KeyValue> then = saved.get(name);
         if (then == null) {
             throw new UserException(
                     "there is no snapshot \"%s\"; %s"
@@ -130,30 +126,27 @@ public final class Snapshots implements AutoCloseable {
         }
         ProgressTimeout timeout = new ProgressTimeout(LIMIT);
         RewriteDetector rewrites = new RewriteDetector();
-        boolean quiet = true;
+        boolean settled = activities.atRest();
         while (true) {
-            long asked = System.nanoTime();
-            OpResult.Range now = read(Restoration.PREFIX);
-            List<Op> operations = Restoration.operations(then.kvs(), now.kvs());
-            if (operations.isEmpty() && quiet) {
-                return;
+            long asked;
+            long revision;
+            try (Activities.Pause _ = activities.pause()) {
+                asked = System.nanoTime();
+                OpResult.Range now = read(Restoration.PREFIX);
+                List<Op> operations = Restoration.operations(then, now.kvs());
+                if (operations.isEmpty() && settled) {
+                    return;
+                }
+                requireTime(timeout);
+                if (rewrites.persistent(Restoration.keys(operations))) {
+                    break;
+                }
+                revision = Math.max(now.header().revision(), write(operations));
+                activities.awaitInformers();
             }
-            requireTime(timeout);
-            if (rewrites.persistent(Restoration.keys(operations))) {
-                quietState(timeout);
-                return;
-            }
-            long revision = now.header().revision();
-            if (!operations.isEmpty()) {
-                orphans.expect(
-                        now.kvs().stream()
-                                .filter(kv -> kv.createRevision() > then.revision())
-                                .toList(),
-                        then.ids());
-                revision = write(operations);
-            }
-            quiet = quietAfter(revision, asked);
+            settled = settledAfter(revision, asked);
         }
+        awaitSettled(timeout);
     }
 
     /**
@@ -176,20 +169,23 @@ public final class Snapshots implements AutoCloseable {
         return revision;
     }
 
-    /** Waits until nobody has written for a moment, and returns the state. */
-    private OpResult.Range quietState(ProgressTimeout timeout) {
+    private void awaitSettled(ProgressTimeout timeout) {
         while (true) {
             long asked = System.nanoTime();
-            OpResult.Range now = read(Restoration.PREFIX);
-            if (quietAfter(now.header().revision(), asked)) {
-                return now;
+            if (settledAfter(read(ACCOUNTS).header().revision(), asked)) {
+                return;
             }
             requireTime(timeout);
         }
     }
 
-    private boolean quietAfter(long revision, long asked) {
-        return changes.quietAfter(revision, asked, watch::requestProgress, LIMIT);
+    /** Waits for the end of all reactions to a revision; gives up at a write that comes soon. */
+    private boolean settledAfter(long revision, long asked) {
+        if (!changes.quietAfter(revision, asked, watch::requestProgress, LIMIT)) {
+            return false;
+        }
+        activities.awaitRest();
+        return true;
     }
 
     private void requireTime(ProgressTimeout timeout) {

@@ -16,7 +16,7 @@ class RegistryChangesTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private final RegistryChanges changes = new RegistryChanges(new OrphanCollector(removal -> {}));
+    private final RegistryChanges changes = new RegistryChanges();
 
     private void written(String key, long revision) {
         byte[] name = ("/registry/" + key).getBytes(StandardCharsets.UTF_8);

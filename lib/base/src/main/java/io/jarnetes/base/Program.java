@@ -1,5 +1,7 @@
 package io.jarnetes.base;
 
+import java.util.List;
+
 /**
  * One program of the multi-call jar, such as {@code etcd} or {@code kube-apiserver}.
  *
@@ -19,4 +21,9 @@ public interface Program {
      *     sentence and exits 1
      */
     int run(Invocation invocation) throws Exception;
+
+    /** The background work of a running client of the API server; empty for other programs. */
+    default List<Activity> activities() {
+        return List.of();
+    }
 }

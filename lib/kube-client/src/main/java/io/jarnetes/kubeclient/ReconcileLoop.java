@@ -8,6 +8,8 @@ import io.jarnetes.base.metrics.Metrics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A work queue and its worker threads. A key whose reconcile fails comes back after a growing
@@ -35,6 +37,11 @@ public final class ReconcileLoop<K> implements Activity, AutoCloseable {
     private final ServerTime.Following following;
     private final List<Thread> threads = new ArrayList<>();
 
+    /** One for each worker; a pause takes them all. */
+    private final Semaphore turns;
+
+    private boolean writes = true;
+
     /**
      * @param time the clock for delayed keys
      * @param supervisor ends the program if a worker fails with an {@link Error}
@@ -48,6 +55,7 @@ public final class ReconcileLoop<K> implements Activity, AutoCloseable {
             Reconciler<K> reconciler) {
         this.name = name;
         this.workers = workers;
+        this.turns = new Semaphore(workers, true);
         this.reconciler = reconciler;
         this.log = log;
         this.supervisor = supervisor;
@@ -58,6 +66,12 @@ public final class ReconcileLoop<K> implements Activity, AutoCloseable {
     /** Reports the queue in the program's metrics; to be called before its first use. */
     public void measure(Metrics metrics) {
         queue.measure(metrics, name);
+    }
+
+    /** Declares, before the start, that its reconciles change no object. */
+    public ReconcileLoop<K> readOnly() {
+        writes = false;
+        return this;
     }
 
     /** Starts the workers; until then, keys only collect in the queue. */
@@ -93,12 +107,29 @@ public final class ReconcileLoop<K> implements Activity, AutoCloseable {
         queue.retryNow();
     }
 
+    @Override
+    public boolean writes() {
+        return writes;
+    }
+
+    @Override
+    public boolean pause(Duration limit) throws InterruptedException {
+        return turns.tryAcquire(workers, limit.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public void resume() {
+        turns.release(workers);
+    }
+
     private void work() {
         try {
             for (K key = queue.take(); key != null; key = queue.take()) {
+                turns.acquireUninterruptibly();
                 try {
                     one(key);
                 } finally {
+                    turns.release();
                     queue.done(key);
                 }
             }

@@ -45,7 +45,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -137,16 +136,6 @@ class ClusterTest {
         return names;
     }
 
-    /** A stalled controller may write after a reset. What it creates is removed a moment later. */
-    private static <T> T settled(Supplier<T> read, T wanted) {
-        long end = System.nanoTime() + JarnetesCluster.PATIENCE.toNanos();
-        T now = read.get();
-        while (!now.equals(wanted) && System.nanoTime() - end < 0) {
-            now = read.get();
-        }
-        return now;
-    }
-
     @Test
     void resetUndoesWhatControllersAreStillDoing() {
         TreeSet<String> before = objects();
@@ -156,9 +145,7 @@ class ClusterTest {
                 cluster.awaitReady(web);
             }
             cluster.reset();
-            assertThat(settled(ClusterTest::objects, before))
-                    .as("round " + round)
-                    .isEqualTo(before);
+            assertThat(objects()).as("round " + round).isEqualTo(before);
         }
     }
 
@@ -230,7 +217,7 @@ class ClusterTest {
 
         assertThat(client.resource(web).get().getMetadata().getUid())
                 .isEqualTo(web.getMetadata().getUid());
-        assertThat(settled(ClusterTest::pods, pods)).isEqualTo(pods);
+        assertThat(pods()).isEqualTo(pods);
         assertThat(client.resource(settings("s", "")).get().getData())
                 .isEqualTo(Map.of("key", "before"));
         client.resource(web).scale(3);

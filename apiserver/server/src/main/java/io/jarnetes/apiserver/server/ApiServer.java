@@ -129,6 +129,10 @@ public final class ApiServer implements AutoCloseable {
         return failure;
     }
 
+    Storage storage() {
+        return parts.storage();
+    }
+
     /** Where it listens, with the port that the system chose for port 0. */
     public InetSocketAddress address() {
         return parts.httpServer().address();

@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
 import io.jarnetes.apiserver.server.options.ApiServerFlags;
 import io.jarnetes.apiserver.server.routes.ServerVersion;
+import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServiceManager;
@@ -15,12 +16,15 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** The program {@code kube-apiserver}. */
 public final class KubeApiserver implements Program {
 
     private final Tap tap;
+    private volatile @Nullable Storage storage;
 
     public KubeApiserver() {
         this(new Tap());
@@ -36,6 +40,11 @@ public final class KubeApiserver implements Program {
     @Override
     public String name() {
         return "kube-apiserver";
+    }
+
+    /** The storage of the server; empty until it has started. */
+    public Optional<Storage> storage() {
+        return Optional.ofNullable(storage);
     }
 
     @Override
@@ -106,6 +115,7 @@ public final class KubeApiserver implements Program {
                         tap,
                         log,
                         invocation.stop())) {
+            storage = server.storage();
             notifyServiceManager(invocation, log);
             return awaitEnd(invocation.stop(), server.failure(), log);
         } catch (InterruptedIOException e) {

@@ -146,6 +146,14 @@ public final class Informer implements Activity, AutoCloseable {
                 "informer " + address(), !reflector.watching(), number(reflector.delivered()));
     }
 
+    /**
+     * Whether the handlers have yet to see the changes up to a revision. An informer that fails,
+     * say because its CRD is gone, may never see them, and doesn't count as behind.
+     */
+    public boolean behind(long revision) {
+        return number(reflector.delivered()) < revision && !reflector.failing();
+    }
+
     /** Begins to list and watch; further calls have no effect. */
     public Informer start() {
         lock.lock();
@@ -342,9 +350,7 @@ public final class Informer implements Activity, AutoCloseable {
             if (before != null && before.resourceVersion().equals(object.resourceVersion())) {
                 return;
             }
-            if (before != null && !before.uid().equals(object.uid())) {
-                // The object was deleted and created again between two lists: handlers must see
-                // both.
+            if (before != null && replaces(object, before)) {
                 drop(before);
                 before = null;
             }
@@ -368,6 +374,14 @@ public final class Informer implements Activity, AutoCloseable {
                             }
                         });
             }
+        }
+
+        /**
+         * Whether handlers must see a deletion and an addition: the object was deleted and created
+         * again between two lists, or restored in etcd after its deletion had begun.
+         */
+        private static boolean replaces(KubeObject object, KubeObject before) {
+            return !before.uid().equals(object.uid()) || (before.deleting() && !object.deleting());
         }
 
         /** If one handler fails, the others still get their events and the watch goes on. */

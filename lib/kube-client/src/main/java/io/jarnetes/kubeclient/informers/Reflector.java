@@ -75,6 +75,7 @@ final class Reflector implements Runnable, AutoCloseable {
     private final SharedParts parts = new SharedParts();
     private volatile boolean closed;
     private boolean listed;
+    private volatile boolean failing;
     private volatile @Nullable InputStream stream;
     private volatile String delivered = "";
 
@@ -119,6 +120,7 @@ final class Reflector implements Runnable, AutoCloseable {
                     if (closed) {
                         return;
                     }
+                    failing = true;
                     report(e, backoff);
                     if (e.code() != 0 && !e.tooManyRequests()) {
                         version = "";
@@ -137,6 +139,11 @@ final class Reflector implements Runnable, AutoCloseable {
     /** The path and the selectors of what is watched. */
     String address() {
         return query.isEmpty() ? path : path + "?" + query;
+    }
+
+    /** Whether it is closed, or has failed to list or watch and hasn't succeeded since. */
+    boolean failing() {
+        return failing || closed;
     }
 
     boolean watching() {
@@ -221,6 +228,7 @@ final class Reflector implements Runnable, AutoCloseable {
         try (InputStream body = client.stream(address, content.ofWatch, HEAD_TIMEOUT);
                 WatchLines lines = new WatchLines(body, this::skip)) {
             stream = body;
+            failing = false;
             if (closed) {
                 return version;
             }

@@ -43,6 +43,10 @@ final class CacheWatcher implements ObjectWatch {
     private WatchEvent.@Nullable Bookmark initialEnd;
     private long nextBookmarkNanos;
     private long lastRevision;
+
+    /** The revision of the last change or bookmark that was queued. */
+    private long queued;
+
     private boolean ended;
     private boolean alarmSet;
     private long alarmNanos;
@@ -120,6 +124,7 @@ final class CacheWatcher implements ObjectWatch {
                 if (measured != null) {
                     measured.added();
                 }
+                queued = event.object().revision();
             }
             if (full || queue.size() == 1) {
                 arrived.signal();
@@ -129,6 +134,20 @@ final class CacheWatcher implements ObjectWatch {
         }
         if (full) {
             onClose.accept(this);
+        }
+    }
+
+    /** Queues a bookmark, unless the reader gets to this revision anyway. */
+    void announce(long revision) {
+        lock.lock();
+        try {
+            if (bookmarks && !ended && queued < revision && queue.size() < CAPACITY) {
+                queued = Math.max(revision, after);
+                queue.add(new WatchEvent.Bookmark(queued, false));
+                arrived.signal();
+            }
+        } finally {
+            lock.unlock();
         }
     }
 

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Cacher implements EtcdFeed.Sink {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    static final Duration PATIENCE = Duration.ofSeconds(3);
 
     private enum State {
         IDLE,
@@ -193,6 +193,14 @@ final class Cacher implements EtcdFeed.Sink {
                         this::forget);
         watchers.add(watcher);
         return watcher;
+    }
+
+    /** See {@link Storage#announceChanges}; 0 if nothing has changed. */
+    long announceChanges() {
+        return lock.get(() -> {
+            watchers.announce(applied);
+            return applied;
+        });
     }
 
     private void forget(CacheWatcher watcher) {

@@ -80,6 +80,10 @@ final class IndexedWatchers {
         return concerned;
     }
 
+    void announce(long revision) {
+        all.forEach(watcher -> watcher.announce(revision));
+    }
+
     /** Removes all watches, and returns them. */
     List<CacheWatcher> clear() {
         List<CacheWatcher> former = List.copyOf(all);

@@ -55,6 +55,10 @@ public final class Lister {
         this.cacher = cacher;
     }
 
+    Cacher cacher() {
+        return cacher;
+    }
+
     /**
      * @throws StorageException EXPIRED, TOO_LARGE_REVISION, INVALID
      */

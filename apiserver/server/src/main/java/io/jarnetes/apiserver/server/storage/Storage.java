@@ -235,6 +235,24 @@ public final class Storage implements AutoCloseable {
         return all;
     }
 
+    /**
+     * Catches up with etcd, and returns the revision of each resource's last change, by {@code
+     * group/resource}. Every watch that allows bookmarks gets to that revision, even if it doesn't
+     * select the change. So its client can tell when no event is on its way any more.
+     *
+     * @throws StorageException if etcd doesn't answer in time
+     */
+    public Map<String, Long> announceChanges() {
+        feed.awaitRevision(kv.revision(), Cacher.PATIENCE);
+        Map<String, Long> changes = new HashMap<>();
+        for (Resource each : resources) {
+            long last = each.lister().cacher().announceChanges();
+            changes.merge(each.group() + "/" + each.name(), last, Math::max);
+        }
+        elsewhere.values().forEach(other -> changes.putAll(other.announceChanges()));
+        return changes;
+    }
+
     /** For keys that aren't API objects, and for health checks. */
     public EtcdKv kv() {
         return kv;

@@ -155,6 +155,22 @@ class CacherHistoryTest {
         return wanted;
     }
 
+    @Test
+    void anAnnouncementBringsEveryWatchToTheLastChange() throws InterruptedException {
+        long since = kv.revision();
+        try (ObjectWatch a = lister.watch(Selection.all(PREFIX + "a/"), since, true, null);
+                ObjectWatch b = lister.watch(Selection.all(PREFIX + "b/"), since, true, null)) {
+            write(PREFIX + "a/x", true);
+            long changed = kv.revision();
+            kv.put("/registry/secrets/a/x", new byte[] {'{', '}'}, 0);
+            assertThat(storage.announceChanges()).containsEntry("/configmaps", changed);
+            assertThat(storage.announceChanges()).containsEntry("/configmaps", changed);
+            assertThat(a.next(Duration.ZERO)).singleElement().isInstanceOf(WatchEvent.Change.class);
+            assertThat(b.next(Duration.ZERO))
+                    .containsExactly(new WatchEvent.Bookmark(changed, false));
+        }
+    }
+
     private long anyRevision(Random random) {
         long first = model.firstKey();
         return first + random.nextLong(kv.revision() - first + 1);
