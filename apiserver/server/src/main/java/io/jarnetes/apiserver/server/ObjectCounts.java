@@ -57,6 +57,9 @@ final class ObjectCounts {
                                         .findFirst()
                                         .map(Storage.Resource::lister)
                                         .orElse(null));
+        if (lister != null && lister.retired()) {
+            listers.values().remove(lister);
+        }
         return lister == null ? 0 : lister.count();
     }
 }

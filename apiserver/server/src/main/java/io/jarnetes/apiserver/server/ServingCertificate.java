@@ -3,10 +3,10 @@ package io.jarnetes.apiserver.server;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.tls.Followed;
+import io.jarnetes.base.tls.Subjects;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.pki.PkiException;
 import io.jarnetes.pki.SelfSigned;
-import io.jarnetes.text.pem.Pem;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,13 +17,12 @@ import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The server's certificate: the given one, or one that it makes and keeps in --cert-dir. */
@@ -32,10 +31,12 @@ final class ServingCertificate {
     private static final Integer DNS_NAME = 2;
 
     private final Supplier<SslContext> contexts;
-    private final Map<String, Supplier<SslContext>> named;
+    private final List<Supplier<Named>> named;
 
-    private ServingCertificate(
-            Supplier<SslContext> contexts, Map<String, Supplier<SslContext>> named) {
+    /** A certificate of {@code --tls-sni-cert-key}. Its hosts are replaced with it. */
+    private record Named(List<String> hosts, SslContext context) {}
+
+    private ServingCertificate(Supplier<SslContext> contexts, List<Supplier<Named>> named) {
         this.contexts = contexts;
         this.named = named;
     }
@@ -46,7 +47,7 @@ final class ServingCertificate {
      */
     static ServingCertificate of(ApiServerConfig.Serving serving, InetAddress advertise, Log log)
             throws IOException {
-        Map<String, Supplier<SslContext>> named = named(serving);
+        List<Supplier<Named>> named = named(serving);
         Path certificate = serving.certificate();
         Path key = serving.key();
         Path directory = serving.certDirectory();
@@ -77,23 +78,35 @@ final class ServingCertificate {
                 () -> context(Tls.Identity.read(certificate, key), serving.protocols()));
     }
 
-    private static Map<String, Supplier<SslContext>> named(ApiServerConfig.Serving serving) {
-        Map<String, Supplier<SslContext>> named = new HashMap<>();
+    private static List<Supplier<Named>> named(ApiServerConfig.Serving serving) {
+        List<Supplier<Named>> named = new ArrayList<>();
         for (ApiServerConfig.NamedCertificate each : serving.named()) {
-            List<String> hosts = each.hosts();
-            if (hosts.isEmpty()) {
-                hosts = hosts(Pem.certificates(each.certificate()).getFirst());
-            }
-            Supplier<SslContext> contexts = files(each.certificate(), each.key(), serving);
-            // If several certificates have the same name, the first one is used.
-            hosts.forEach(host -> named.putIfAbsent(host.toLowerCase(Locale.ROOT), contexts));
+            named.add(
+                    new Followed<>(
+                            List.of(each.certificate(), each.key()),
+                            () -> {
+                                Tls.Identity identity =
+                                        Tls.Identity.read(each.certificate(), each.key());
+                                List<String> hosts =
+                                        each.hosts().isEmpty()
+                                                ? hosts(identity.chain().getFirst())
+                                                : each.hosts();
+                                return new Named(
+                                        hosts.stream()
+                                                .map(host -> host.toLowerCase(Locale.ROOT))
+                                                .toList(),
+                                        context(identity, serving.protocols()));
+                            }));
         }
         return named;
     }
 
-    /** The DNS names of a certificate. */
+    /** The DNS names of a certificate, and its common name. */
     private static List<String> hosts(X509Certificate certificate) {
         List<String> hosts = new ArrayList<>();
+        if (!Subjects.commonName(certificate).isEmpty()) {
+            hosts.add(Subjects.commonName(certificate));
+        }
         try {
             Collection<List<?>> names = certificate.getSubjectAlternativeNames();
             for (List<?> name : names == null ? List.<List<?>>of() : names) {
@@ -115,11 +128,13 @@ final class ServingCertificate {
     /** The context for a client that asks for a host, or for none. */
     SslContext context(@Nullable String host) {
         String name = host == null ? "" : host.toLowerCase(Locale.ROOT);
-        Supplier<SslContext> own = named.get(name);
-        if (own == null) {
-            own = named.get("*" + name.substring(Math.max(0, name.indexOf('.'))));
-        }
-        return own == null ? contexts.get() : own.get();
+        List<Named> now = named.stream().map(Supplier::get).toList();
+        // If several certificates have the same name, the first one is used.
+        return Stream.of(name, "*" + name.substring(Math.max(0, name.indexOf('.'))))
+                .flatMap(wanted -> now.stream().filter(each -> each.hosts().contains(wanted)))
+                .map(Named::context)
+                .findFirst()
+                .orElseGet(contexts);
     }
 
     /** Any client certificate is taken here; authentication verifies it. */

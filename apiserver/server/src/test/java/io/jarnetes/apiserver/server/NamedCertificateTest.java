@@ -3,6 +3,8 @@ package io.jarnetes.apiserver.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.pki.SelfSigned;
+import io.jarnetes.tests.support.Eventually;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
@@ -30,7 +32,7 @@ class NamedCertificateTest {
         return certificate + "," + key;
     }
 
-    private static String shown(ServedApi api, String host) throws Exception {
+    static String shown(ServedApi api, String host) throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, new TrustManager[] {new AnyServer()}, new SecureRandom());
         int port = api.url().getPort();
@@ -55,6 +57,12 @@ class NamedCertificateTest {
             assertThat(shown(api, "API.example.com")).isEqualTo("api.example.com");
             assertThat(shown(api, "x.example.org")).isEqualTo("other");
             assertThat(shown(api, "example.net")).isNotIn("api.example.com", "other");
+            // A name of the same length replaces the first pair of files.
+            Files.delete(dir.resolve("c" + "api.example.com".length()));
+            files("new.example.com");
+            Eventually.until(
+                    "the new name", () -> shown(api, "new.example.com").equals("new.example.com"));
+            assertThat(shown(api, "api.example.com")).isNotIn("api.example.com", "new.example.com");
         }
     }
 }

@@ -184,6 +184,8 @@ public final class Aggregation implements Informer.Sink, AutoCloseable {
         drop(name);
         if (spec.path("service").isObject()) {
             byName.put(name, RemoteApi.of(service, server(spec)));
+        } else {
+            checks.local(service);
         }
     }
 

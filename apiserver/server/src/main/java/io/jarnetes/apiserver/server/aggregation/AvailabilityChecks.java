@@ -88,6 +88,16 @@ final class AvailabilityChecks implements AutoCloseable {
 
     private static final Finding PASSED = new Finding("True", "Passed", "all checks passed");
 
+    private static final Finding LOCAL =
+            new Finding("True", "Local", "Local APIServices are always available");
+
+    /** Corrects the condition of an APIService that no longer names a Service. */
+    void local(ObjectNode service) {
+        if (!says(service, LOCAL)) {
+            check(Trees.name(service), service.path("spec"), () -> LOCAL);
+        }
+    }
+
     /** The resources of a version, as its server last reported them. */
     List<ResourceDefinition> resources(GroupVersion version) {
         return resources.getOrDefault(version, List.of());
@@ -116,7 +126,8 @@ final class AvailabilityChecks implements AutoCloseable {
                     }
                 }
                 changes.drainPermits();
-                apis.get().values().forEach(this::check);
+                resources.keySet().retainAll(apis.get().keySet());
+                apis.get().values().forEach(api -> check(api.name(), api.spec(), () -> find(api)));
             }
         } catch (InterruptedException e) {
             // Closed.
@@ -124,15 +135,14 @@ final class AvailabilityChecks implements AutoCloseable {
         }
     }
 
-    private void check(RemoteApi api) {
+    private void check(String name, JsonNode spec, Supplier<Finding> finding) {
         try {
-            Finding finding = find(api);
-            write(api.name(), finding);
+            write(name, spec, finding.get());
         } catch (ApiException e) {
             log.debug(
                     "can't update the status of an APIService",
                     "name",
-                    api.name(),
+                    name,
                     "err",
                     e.getMessage());
         }
@@ -280,7 +290,8 @@ final class AvailabilityChecks implements AutoCloseable {
         return documents;
     }
 
-    private void write(String name, Finding finding) {
+    /** A finding is dropped if the APIService has been changed during its check. */
+    private void write(String name, JsonNode spec, Finding finding) {
         ObjectNode present =
                 listers.get(SERVICES.group(), SERVICES.resource(), "", name).orElse(null);
         if (present == null || says(present, finding)) {
@@ -291,7 +302,10 @@ final class AvailabilityChecks implements AutoCloseable {
                 .update(
                         RequestContext.internal(""),
                         name,
-                        current -> noted(Objects.requireNonNull(current), finding),
+                        current ->
+                                Objects.requireNonNull(current).path("spec").equals(spec)
+                                        ? noted(current, finding)
+                                        : current,
                         false,
                         AdmissionHook.NONE);
     }

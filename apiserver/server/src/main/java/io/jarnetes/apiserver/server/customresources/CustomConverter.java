@@ -4,7 +4,9 @@ import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.server.customresources.schema.EmbeddedObjects;
 import io.jarnetes.apiserver.server.reviews.HookClients;
 import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,6 +26,13 @@ record CustomConverter(
         HookClients clients,
         VersionConverter others)
         implements VersionConverter {
+
+    /** The converter of one definition, which stays the same when that is replaced. */
+    CustomConverter within(CustomDefinition definition) {
+        Map<GroupVersionKind, CustomVersion> own = new HashMap<>();
+        definition.versions().forEach(version -> own.put(definition.kind(version), version));
+        return new CustomConverter(_ -> definition, own::get, embedded, clients, others);
+    }
 
     @Override
     public ObjectNode convert(ObjectNode object, GroupVersionKind to) {

@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.customresources;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.schema.GroupVersion;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
+import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
@@ -36,6 +37,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +72,11 @@ public final class CustomResources implements ServedResources, AutoCloseable {
     private final Supervisor supervisor;
     private final Log log;
     private volatile ServedKinds served;
+
+    /** What the running request saw when it began. */
+    private final ScopedValue<ServedKinds> pinned = ScopedValue.newInstance();
+
+    private final LocalServices services;
     private final CompletableFuture<Void> synced = new CompletableFuture<>();
     private @Nullable Informer informer;
 
@@ -100,14 +107,14 @@ public final class CustomResources implements ServedResources, AutoCloseable {
         this.metrics = metrics;
         this.supervisor = supervisor;
         this.log = log;
-        this.served = new ServedKinds(builtIn, Map.of(), Map.of());
+        this.served = new ServedKinds(builtIn, Map.of(), Map.of(), Map.of());
         Defaulting defaulting = object -> SchemaDefaults.apply(object, schemaOf(object));
         this.types = new CustomTypes(schema, this::versionOf);
         EmbeddedObjects embedded = new EmbeddedObjects(codec);
         this.hooks = hooks;
         this.converter =
                 new CustomConverter(
-                        kind -> served.definitions().get(kind),
+                        kind -> knowing(kind).definitions().get(kind),
                         this::versionOf,
                         embedded,
                         hooks,
@@ -126,9 +133,9 @@ public final class CustomResources implements ServedResources, AutoCloseable {
                         embedded);
         DefinitionWriter writer = new DefinitionWriter(registry, DEFINITIONS);
         this.cleanup = new InstanceCleanup(registry, writer, environment::now, log);
+        this.services = new LocalServices(registry, supervisor, log);
         InstalledDefinitions installed =
-                new InstalledDefinitions(
-                        builtIn, stores, types, new LocalServices(registry), now -> served = now);
+                new InstalledDefinitions(builtIn, stores, types, services, now -> served = now);
         this.controller =
                 new DefinitionController(installed, stores, writer, cleanup, environment, log);
     }
@@ -154,20 +161,49 @@ public final class CustomResources implements ServedResources, AutoCloseable {
 
     @Override
     public ResourceTable including(GroupVersion version, String resource) {
+        if (pinned.isBound() && pinned.get().table().find(version, resource).isPresent()) {
+            return pinned.get().table();
+        }
+        return current(version, resource).table();
+    }
+
+    @Override
+    public Snapshot snapshot(GroupVersion version, String resource) {
+        ServedKinds now = current(version, resource);
+        return new Snapshot() {
+            @Override
+            public ResourceTable table() {
+                return now.table();
+            }
+
+            @Override
+            public Optional<Store> store(ResourceDefinition custom, String subresource) {
+                return Optional.ofNullable(
+                        now.stores().getOrDefault(custom.gvk(), Map.of()).get(subresource));
+            }
+
+            @Override
+            public void run(Runnable task) {
+                ScopedValue.where(pinned, now).run(task);
+            }
+        };
+    }
+
+    private ServedKinds current(GroupVersion version, String resource) {
         if (synced.isDone()) {
-            return served.table();
+            return served;
         }
         if (DEFINITIONS.equals(new GroupResource(version.group(), resource))) {
             // The client may be about to wait for a definition to be established.
             start();
         }
         if (builtIn.find(version, resource).isPresent()) {
-            return served.table();
+            return served;
         }
         boolean found =
                 serveAhead(resource + "." + version.group())
                         && served.table().find(version, resource).isPresent();
-        return found ? served.table() : all();
+        return found ? served : complete();
     }
 
     /**
@@ -248,7 +284,7 @@ public final class CustomResources implements ServedResources, AutoCloseable {
                 printer,
                 () -> tables.columns("").getFirst(),
                 definition -> {
-                    CustomVersion version = served.versions().get(definition.gvk());
+                    CustomVersion version = versionOf(definition.gvk());
                     return version == null ? List.of() : version.columns();
                 },
                 environment.clock());
@@ -260,7 +296,13 @@ public final class CustomResources implements ServedResources, AutoCloseable {
     }
 
     private @Nullable CustomVersion versionOf(GroupVersionKind kind) {
-        return served.versions().get(kind);
+        return knowing(kind).versions().get(kind);
+    }
+
+    /** The request's own snapshot, unless the kind was added or first read after that. */
+    private ServedKinds knowing(GroupVersionKind kind) {
+        ServedKinds own = pinned.orElse(served);
+        return own.versions().containsKey(kind) ? own : served;
     }
 
     @Override
@@ -269,6 +311,7 @@ public final class CustomResources implements ServedResources, AutoCloseable {
         if (informer != null) {
             informer.close();
         }
+        services.close();
         cleanup.close();
         hooks.close();
     }

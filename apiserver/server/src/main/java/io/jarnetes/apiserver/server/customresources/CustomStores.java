@@ -14,30 +14,33 @@ import io.jarnetes.apiserver.server.registry.generic.StatusStore;
 import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
 import io.jarnetes.apiserver.server.storage.ResourceStorage;
 import io.jarnetes.apiserver.server.storage.Storage;
-import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
 import io.jarnetes.kubemodel.Trees;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Adds the stores of custom resources to the registry, and removes them. */
+/**
+ * Creates the stores of custom resources. The registry gets those of the stored version, for the
+ * server's own use.
+ */
 final class CustomStores {
 
     private final Storage storage;
     private final Registry registry;
     private final Environment environment;
-    private final VersionConverter converter;
+    private final CustomConverter converter;
     private final EmbeddedObjects embedded;
-    private final Map<CustomDefinition, ResourceStorage> open = new HashMap<>();
+    private final Map<GroupResource, ResourceStorage> open = new HashMap<>();
     private final Set<GroupResource> terminating = ConcurrentHashMap.newKeySet();
 
     CustomStores(
             Storage storage,
             Registry registry,
             Environment environment,
-            VersionConverter converter,
+            CustomConverter converter,
             EmbeddedObjects embedded) {
         this.embedded = embedded;
         this.converter = converter;
@@ -55,8 +58,15 @@ final class CustomStores {
         }
     }
 
-    void install(CustomDefinition definition) {
+    /**
+     * Replaces the stores of the definition's resource. The old ones go on working for the requests
+     * that have them.
+     *
+     * @return the stores of each version, by subresource
+     */
+    Map<GroupVersionKind, Map<String, Store>> install(CustomDefinition definition) {
         CustomVersion stored = definition.stored();
+        release(definition.resource());
         GroupVersionKind kind = definition.kind(stored);
         ResourceStorage objects =
                 storage.seldom(
@@ -66,15 +76,27 @@ final class CustomStores {
                         kind,
                         kind,
                         new StoredForm(definition, embedded));
+        open.put(definition.resource(), objects);
+        Map<GroupVersionKind, Map<String, Store>> stores = new HashMap<>();
         for (CustomVersion version : definition.versions()) {
             if (version.served() || version.stored()) {
-                install(definition, version, objects.in(definition.kind(version), kind, converter));
+                GroupVersionKind shown = definition.kind(version);
+                stores.put(
+                        shown,
+                        stores(
+                                definition,
+                                version,
+                                objects.in(shown, kind, converter.within(definition))));
             }
         }
-        open.put(definition, objects);
+        registry.register(
+                definition.resource(),
+                "",
+                Objects.requireNonNull(stores.getOrDefault(kind, Map.of()).get("")));
+        return stores;
     }
 
-    private void install(
+    private Map<String, Store> stores(
             CustomDefinition definition, CustomVersion version, ResourceStorage objects) {
         ResourceInfo info =
                 new ResourceInfo(
@@ -94,11 +116,9 @@ final class CustomStores {
                         environment,
                         objects,
                         0);
-        register(definition, version, "", store);
+        Map<String, Store> stores = new HashMap<>(Map.of("", store));
         if (version.status()) {
-            register(
-                    definition,
-                    version,
+            stores.put(
                     "status",
                     new StatusStore(
                             store,
@@ -107,17 +127,9 @@ final class CustomStores {
         }
         CustomVersion.Scale scale = version.scale();
         if (scale != null) {
-            register(definition, version, "scale", scale(store, scale));
+            stores.put("scale", scale(store, scale));
         }
-    }
-
-    /** Registers a store for its version. Callers that name no version get the stored one. */
-    private void register(
-            CustomDefinition definition, CustomVersion version, String subresource, Store store) {
-        registry.register(definition.resource(), subresource, version.name(), store);
-        if (version.stored()) {
-            registry.register(definition.resource(), subresource, store);
-        }
+        return Map.copyOf(stores);
     }
 
     private static ScaleStore scale(GenericStore store, CustomVersion.Scale scale) {
@@ -134,7 +146,11 @@ final class CustomStores {
 
     void uninstall(CustomDefinition definition) {
         registry.unregister(definition.resource());
-        ResourceStorage objects = open.remove(definition);
+        release(definition.resource());
+    }
+
+    private void release(GroupResource resource) {
+        ResourceStorage objects = open.remove(resource);
         if (objects != null) {
             storage.release(objects);
         }

@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.server.registry.Environment;
 import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.kubemodel.Trees;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,15 +99,27 @@ final class DefinitionController implements Informer.Sink {
 
     @Override
     public void put(String key, ObjectNode object) {
-        definitions.put(key, object);
+        ObjectNode before = definitions.put(key, object);
         settle(object);
+        if (before != null
+                && !acceptedNames(before)
+                        .equals(acceptedNames(definitions.getOrDefault(key, object)))) {
+            offerFreedNames();
+        }
+    }
+
+    private static JsonNode acceptedNames(ObjectNode definition) {
+        return definition.path("status").path("acceptedNames");
     }
 
     @Override
     public void remove(String key) {
         definitions.remove(key);
         installed.remove(key);
-        // Its names are free now, so others may get them.
+        offerFreedNames();
+    }
+
+    private void offerFreedNames() {
         List.copyOf(definitions.values()).stream()
                 .filter(each -> !DefinitionStatus.settled(each))
                 .forEach(this::settle);
@@ -199,9 +212,16 @@ final class DefinitionController implements Informer.Sink {
                     "status",
                     name,
                     next -> {
-                        boolean same = Meta.generation(next) == Meta.generation(wanted);
+                        boolean same =
+                                Meta.generation(next) == Meta.generation(wanted)
+                                        && Meta.uid(next).equals(Meta.uid(wanted));
                         if (same && !DefinitionStatus.has(next, "Terminating")) {
-                            next.set("status", wanted.path("status"));
+                            // A client may have changed storedVersions meanwhile.
+                            Trees.child(next, "status")
+                                    .setAll(
+                                            Trees.child(wanted, "status")
+                                                    .deepCopy()
+                                                    .retain("acceptedNames", "conditions"));
                         }
                     });
         } catch (ApiException e) {

@@ -1,6 +1,9 @@
 package io.jarnetes.apiserver.server.customresources;
 
+import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.ResourceTable;
+import io.jarnetes.apiserver.server.registry.Store;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +20,14 @@ final class InstalledDefinitions {
     private final LocalServices services;
     private final Consumer<ServedKinds> serve;
     private final Map<String, Installed> installed = new LinkedHashMap<>();
-    private boolean unpublished;
 
-    private record Installed(JsonNode spec, CustomDefinition definition) {}
+    /** True at first, because even an empty list has to reach {@link #services}. */
+    private boolean unpublished = true;
+
+    private record Installed(
+            JsonNode spec,
+            CustomDefinition definition,
+            Map<GroupVersionKind, Map<String, Store>> stores) {}
 
     /**
      * @param serve receives what requests are to see from now on
@@ -50,12 +58,8 @@ final class InstalledDefinitions {
                 && present.definition().names().equals(CustomDefinition.servedNames(definition))) {
             return;
         }
-        if (present != null) {
-            stores.uninstall(present.definition());
-        }
         CustomDefinition read = CustomDefinition.read(definition);
-        stores.install(read);
-        installed.put(name, new Installed(spec, read));
+        installed.put(name, new Installed(spec, read, stores.install(read)));
         unpublished = true;
     }
 
@@ -78,16 +82,22 @@ final class InstalledDefinitions {
             return;
         }
         unpublished = false;
-        serve.accept(ServedKinds.of(builtIn, all()));
-        services.settle(all().stream().map(CustomDefinition::apiGroup).toList());
+        serve();
+        services.want(all());
     }
 
     /** Serves a definition before the others are known, and so leaves the APIServices alone. */
     void serveAhead(String name, ObjectNode definition) {
         if (!installed.containsKey(name)) {
             prepare(name, definition);
-            serve.accept(ServedKinds.of(builtIn, all()));
+            serve();
         }
+    }
+
+    private void serve() {
+        Map<GroupVersionKind, Map<String, Store>> byKind = new HashMap<>();
+        installed.values().forEach(each -> byKind.putAll(each.stores()));
+        serve.accept(ServedKinds.of(builtIn, all(), byKind));
     }
 
     private List<CustomDefinition> all() {

@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.schema.ApiGroup;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
+import io.jarnetes.apiserver.server.registry.Store;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,13 +14,18 @@ import java.util.Map;
  * Everything that is served at one moment. A request reads a single snapshot from beginning to end.
  *
  * @param table the built-in resources and the custom ones
+ * @param stores of each custom version, by subresource
  */
 record ServedKinds(
         ResourceTable table,
         Map<GroupVersionKind, CustomVersion> versions,
-        Map<GroupVersionKind, CustomDefinition> definitions) {
+        Map<GroupVersionKind, CustomDefinition> definitions,
+        Map<GroupVersionKind, Map<String, Store>> stores) {
 
-    static ServedKinds of(ResourceTable builtIn, List<CustomDefinition> all) {
+    static ServedKinds of(
+            ResourceTable builtIn,
+            List<CustomDefinition> all,
+            Map<GroupVersionKind, Map<String, Store>> stores) {
         List<ResourceDefinition> resources = new ArrayList<>();
         Map<GroupVersionKind, CustomVersion> versions = new HashMap<>();
         Map<GroupVersionKind, CustomDefinition> definitions = new HashMap<>();
@@ -32,6 +38,9 @@ record ServedKinds(
         }
         List<ApiGroup> groups = all.stream().map(CustomDefinition::apiGroup).toList();
         return new ServedKinds(
-                builtIn.plus(groups, resources), Map.copyOf(versions), Map.copyOf(definitions));
+                builtIn.plus(groups, resources),
+                Map.copyOf(versions),
+                Map.copyOf(definitions),
+                Map.copyOf(stores));
     }
 }

@@ -92,7 +92,8 @@ public final class ResourceHandler implements ApiHandler {
     public void handle(ApiRequest request, ApiResponse response) throws Exception {
         RequestInfo info = request.info();
         GroupVersion version = new GroupVersion(info.apiGroup(), info.apiVersion());
-        ResourceTable served = table.including(version, info.resource());
+        ServedResources.Snapshot snapshot = table.snapshot(version, info.resource());
+        ResourceTable served = snapshot.table();
         ResourceDefinition definition = served.find(version, info.resource()).orElse(null);
         // Slashes at the start don't count for authorization, but no route has them.
         boolean rooted = !info.path().startsWith("//");
@@ -117,7 +118,7 @@ public final class ResourceHandler implements ApiHandler {
             response.addHeader("Warning", Warnings.header(deprecated));
         }
         try {
-            run(route, request, response, warnings, served, definition);
+            run(route, request, response, warnings, snapshot, definition);
         } catch (ApiException refused) {
             warnings.headers().forEach(each -> response.addHeader(each.getKey(), each.getValue()));
             throw refused;
@@ -129,7 +130,7 @@ public final class ResourceHandler implements ApiHandler {
             ApiRequest request,
             ApiResponse response,
             Warnings warnings,
-            ResourceTable served,
+            ServedResources.Snapshot served,
             ResourceDefinition definition)
             throws InterruptedException {
         RequestInfo info = request.info();
@@ -139,20 +140,21 @@ public final class ResourceHandler implements ApiHandler {
         }
         Supplier<ResourceCall> call = () -> call(served, definition, request, response, warnings);
         switch (route) {
-            case GET -> ReadVerbs.get(call.get());
-            case LIST -> ReadVerbs.list(call.get());
+            case GET -> served.run(() -> ReadVerbs.get(call.get()));
+            case LIST -> served.run(() -> ReadVerbs.list(call.get()));
+            // A watch ends when its definition changes, and shouldn't keep all others in memory.
             case WATCH -> reads.watch(call.get());
-            case CREATE -> writes.create(call.get());
-            case UPDATE -> writes.update(call.get());
-            case PATCH -> writes.patch(call.get());
-            case DELETE, DELETE_COLLECTION -> deletes.handle(route, call.get());
+            case CREATE -> served.run(() -> writes.create(call.get()));
+            case UPDATE -> served.run(() -> writes.update(call.get()));
+            case PATCH -> served.run(() -> writes.patch(call.get()));
+            case DELETE, DELETE_COLLECTION -> served.run(() -> deletes.handle(route, call.get()));
             case LOG, STREAM, PROXY ->
                     connects.handle(route, definition, request, response, warnings);
         }
     }
 
     private ResourceCall call(
-            ResourceTable served,
+            ServedResources.Snapshot served,
             ResourceDefinition definition,
             ApiRequest request,
             ApiResponse response,
@@ -169,7 +171,7 @@ public final class ResourceHandler implements ApiHandler {
             shown = withKind(definition, kind);
         }
         boolean elsewhere = !kind.equals(definition.gvk());
-        GroupVersionKind hub = elsewhere ? kind : BuiltInRegistry.hubOf(served, definition);
+        GroupVersionKind hub = elsewhere ? kind : BuiltInRegistry.hubOf(served.table(), definition);
         Versions versions = new Versions(codec, converter, hub, shown);
         Encoder encoder =
                 new Encoder(
@@ -186,16 +188,20 @@ public final class ResourceHandler implements ApiHandler {
         return new ResourceCall(
                 request,
                 shown,
-                store(definition, info),
+                store(served, definition, info),
                 versions,
                 encoder,
                 new BodyWriter(request, response, warnings),
                 response);
     }
 
-    private Store store(ResourceDefinition definition, RequestInfo info) {
+    private Store store(
+            ServedResources.Snapshot served, ResourceDefinition definition, RequestInfo info) {
         GroupResource name = new GroupResource(definition.group(), definition.plural());
-        Optional<Store> store = registry.find(name, info.subresource(), definition.version());
+        Optional<Store> store =
+                definition.custom()
+                        ? served.store(definition, info.subresource())
+                        : registry.find(name, info.subresource());
         if (store.isPresent()) {
             return store.get();
         }

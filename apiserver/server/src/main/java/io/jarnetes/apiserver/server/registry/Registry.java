@@ -11,11 +11,6 @@ public interface Registry {
      */
     Optional<Store> find(GroupResource resource, String subresource);
 
-    /**
-     * The store for a version: custom resources have one for each version, all others a single one.
-     */
-    Optional<Store> find(GroupResource resource, String subresource, String version);
-
     /** The same, for callers that know that the store exists. */
     default Store store(String group, String resource) {
         GroupResource name = new GroupResource(group, resource);
@@ -25,9 +20,6 @@ public interface Registry {
 
     /** Adds or replaces a store; {@code subresource} as in {@link #find}. */
     void register(GroupResource resource, String subresource, Store store);
-
-    /** Adds the store for a single version. */
-    void register(GroupResource resource, String subresource, String version, Store store);
 
     /** Puts a guard before a store, if the resource is served. */
     default void guard(GroupResource resource, String subresource, WriteGuard guard) {

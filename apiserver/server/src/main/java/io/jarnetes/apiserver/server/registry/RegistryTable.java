@@ -8,29 +8,18 @@ import java.util.concurrent.ConcurrentHashMap;
 /** A {@link Registry} that is kept in a map. Thread-safe. */
 public final class RegistryTable implements Registry {
 
-    private record Name(GroupResource resource, String subresource, String version) {}
+    private record Name(GroupResource resource, String subresource) {}
 
     private final Map<Name, Store> stores = new ConcurrentHashMap<>();
 
     @Override
     public Optional<Store> find(GroupResource resource, String subresource) {
-        return Optional.ofNullable(stores.get(new Name(resource, subresource, "")));
-    }
-
-    @Override
-    public Optional<Store> find(GroupResource resource, String subresource, String version) {
-        Store own = stores.get(new Name(resource, subresource, version));
-        return own == null ? find(resource, subresource) : Optional.of(own);
-    }
-
-    @Override
-    public void register(GroupResource resource, String subresource, String version, Store store) {
-        stores.put(new Name(resource, subresource, version), store);
+        return Optional.ofNullable(stores.get(new Name(resource, subresource)));
     }
 
     @Override
     public void register(GroupResource resource, String subresource, Store store) {
-        stores.put(new Name(resource, subresource, ""), store);
+        stores.put(new Name(resource, subresource), store);
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.jarnetes.apiserver.server.registry;
 
 import io.jarnetes.apiserver.schema.GroupVersion;
+import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
+import java.util.Optional;
 
 /** The resources that are served now. Custom ones come and go. */
 @FunctionalInterface
@@ -25,5 +27,29 @@ public interface ServedResources {
      */
     default ResourceTable known() {
         return all();
+    }
+
+    /** What a request for this resource sees from its beginning to its end. */
+    default Snapshot snapshot(GroupVersion version, String resource) {
+        ResourceTable table = including(version, resource);
+        return () -> table;
+    }
+
+    /** The served resources at one moment, which later changes of definitions leave alone. */
+    @FunctionalInterface
+    interface Snapshot {
+
+        /** See {@link ServedResources#including}. */
+        ResourceTable table();
+
+        /** The store of a custom resource in the table. Each version has its own. */
+        default Optional<Store> store(ResourceDefinition custom, String subresource) {
+            return Optional.empty();
+        }
+
+        /** Runs a task for which codecs, converters, defaults and tables use this snapshot too. */
+        default void run(Runnable task) {
+            task.run();
+        }
     }
 }

@@ -31,8 +31,9 @@ final class CacheLoader implements AutoCloseable {
         cachers.add(cacher);
     }
 
-    void remove(Cacher cacher) {
-        cachers.remove(cacher);
+    /** Forgets the retired caches. */
+    void prune() {
+        cachers.removeIf(Cacher::retired);
     }
 
     /** Loads all caches, and keeps them loaded from now on. */
@@ -66,7 +67,7 @@ final class CacheLoader implements AutoCloseable {
     }
 
     private void load(Cacher cacher) throws InterruptedException {
-        while (!cacher.ready() && cachers.contains(cacher)) {
+        while (!cacher.ready() && !cacher.retired()) {
             try {
                 cacher.ensureLoaded();
             } catch (RuntimeException e) {

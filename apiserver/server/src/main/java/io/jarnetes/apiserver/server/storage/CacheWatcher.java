@@ -169,6 +169,17 @@ final class CacheWatcher implements ObjectWatch {
         ended = true;
     }
 
+    /** Ends the watch after the events that wait for the reader. */
+    void end() {
+        lock.lock();
+        try {
+            ended = true;
+            arrived.signal();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Ends the watch with an error for the reader. */
     void fail(StorageException cause) {
         lock.lock();

@@ -7,6 +7,7 @@ import io.jarnetes.base.BargingLock;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +32,9 @@ final class Cacher implements EtcdFeed.Sink {
     private enum State {
         IDLE,
         LOADING,
-        READY
+        READY,
+        /** Gets no more events. Requests that still hold it read etcd, and their watches end. */
+        RETIRED
     }
 
     private final EtcdKv kv;
@@ -112,28 +115,42 @@ final class Cacher implements EtcdFeed.Sink {
         return lock.get(() -> contents.broken().get(key) != null);
     }
 
+    boolean retired() {
+        return lock.get(() -> state == State.RETIRED);
+    }
+
+    /** Ends the watches without an error, and drops everything for good. */
+    void retire() {
+        drop(true).forEach(CacheWatcher::end);
+    }
+
     /**
-     * Waits until the cache is loaded and has reached this revision; returns with the lock held.
+     * Waits until the cache is loaded and has reached this revision.
+     *
+     * @return true with the lock held, or false without it if the cache is retired
      */
-    private void lockLoaded(long notOlderThan) {
-        while (true) {
+    private boolean lockLoaded(long notOlderThan) {
+        while (!retired()) {
             ensureLoaded();
             if (notOlderThan > loadedAt()) {
                 feed.awaitRevision(notOlderThan, PATIENCE);
             }
             lock.lock();
             if (state == State.READY) {
-                return;
+                return true;
             }
             // The cache was dropped meanwhile. It is empty now, and must not be taken for the real
             // state.
             lock.unlock();
         }
+        return false;
     }
 
     /** The current objects, at this revision or a later one. */
     View view(long notOlderThan) {
-        lockLoaded(notOlderThan);
+        if (!lockLoaded(notOlderThan)) {
+            return View.load(kv, prefix, decoder, 0);
+        }
         try {
             return contents.at(present());
         } finally {
@@ -143,7 +160,9 @@ final class Cacher implements EtcdFeed.Sink {
 
     /** A watch of the changes after {@code since}; EXPIRED if they are no longer kept. */
     CacheWatcher watchSince(Selection selection, boolean bookmarks, long since) {
-        lockLoaded(0);
+        if (!lockLoaded(0)) {
+            return ended(selection, Collections.emptyIterator(), null);
+        }
         try {
             List<WatchEvent> missed = history.since(since, selection);
             return register(
@@ -161,7 +180,13 @@ final class Cacher implements EtcdFeed.Sink {
      */
     CacheWatcher watchFromState(
             Selection selection, boolean bookmarks, long notOlderThan, boolean markEnd) {
-        lockLoaded(notOlderThan);
+        if (!lockLoaded(notOlderThan)) {
+            View last = view(notOlderThan);
+            return ended(
+                    selection,
+                    last.additions(selection),
+                    markEnd ? new WatchEvent.Bookmark(last.revision(), true) : null);
+        }
         try {
             long now = present();
             return register(
@@ -173,6 +198,17 @@ final class Cacher implements EtcdFeed.Sink {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** A watch that has only its initial events. */
+    private static CacheWatcher ended(
+            Selection selection,
+            Iterator<WatchEvent> initial,
+            WatchEvent.@Nullable Bookmark initialEnd) {
+        CacheWatcher watcher =
+                new CacheWatcher(selection, false, initial, initialEnd, 0, 0, () -> 0, _ -> {});
+        watcher.end();
+        return watcher;
     }
 
     private CacheWatcher register(
@@ -242,7 +278,7 @@ final class Cacher implements EtcdFeed.Sink {
         boolean mine = false;
         lock.lock();
         try {
-            if (state == State.READY) {
+            if (state == State.READY || state == State.RETIRED) {
                 return;
             }
             if (state == State.IDLE) {
@@ -284,7 +320,7 @@ final class Cacher implements EtcdFeed.Sink {
         } catch (RuntimeException | Error e) {
             lock.lock();
             try {
-                state = State.IDLE;
+                state = state == State.RETIRED ? state : State.IDLE;
             } finally {
                 lock.unlock();
             }
@@ -318,6 +354,9 @@ final class Cacher implements EtcdFeed.Sink {
     private boolean install(View loaded, int turnsBefore) {
         lock.lock();
         try {
+            if (state == State.RETIRED) {
+                return true;
+            }
             if (turns != turnsBefore) {
                 return false;
             }
@@ -355,6 +394,7 @@ final class Cacher implements EtcdFeed.Sink {
                 }
                 case LOADING -> early.add(events);
                 case READY -> events.forEach(this::apply);
+                case RETIRED -> {}
             }
         } finally {
             lock.unlock();
@@ -385,24 +425,29 @@ final class Cacher implements EtcdFeed.Sink {
 
     @Override
     public void onReset() {
-        List<CacheWatcher> all;
+        StorageException cause =
+                new StorageException(
+                        StorageException.Kind.EXPIRED,
+                        "too old resource version: the cache was reloaded");
+        drop(false).forEach(watcher -> watcher.fail(cause));
+    }
+
+    /** Empties the cache, and returns the watchers that it had. */
+    private List<CacheWatcher> drop(boolean forGood) {
         lock.lock();
         try {
             turns++;
-            if (state == State.READY) {
+            if (forGood) {
+                state = State.RETIRED;
+            } else if (state == State.READY) {
                 state = State.IDLE;
             }
             contents.clear();
             history.clear();
             early.take();
-            all = watchers.clear();
+            return watchers.clear();
         } finally {
             lock.unlock();
         }
-        StorageException cause =
-                new StorageException(
-                        StorageException.Kind.EXPIRED,
-                        "too old resource version: the cache was reloaded");
-        all.forEach(watcher -> watcher.fail(cause));
     }
 }

@@ -216,13 +216,16 @@ public final class Storage implements AutoCloseable {
     }
 
     /**
-     * Releases what {@link #resource} has created. Its watches end as if their revisions were too
-     * old. The data in etcd stays.
+     * Releases what {@link #resource} has created, and ends its watches. The data in etcd stays,
+     * and requests that have begun can still read and write it.
      */
     public void release(ResourceStorage storage) {
-        resources.removeIf(each -> each.lister() == storage.lister());
-        loader.remove(storage.cacher());
-        feed.detach(storage.prefix(), storage.cacher());
+        elsewhere.values().forEach(other -> other.release(storage));
+        if (resources.removeIf(each -> each.lister() == storage.lister())) {
+            storage.cacher().retire();
+            loader.prune();
+            feed.detach(storage.prefix(), storage.cacher());
+        }
     }
 
     /** A resource for which {@link Storage#resource} was called. */

@@ -43,9 +43,10 @@ public final class JwtTokens implements TokenAuthenticator, AutoCloseable {
     }
 
     private List<JwtAuthenticator> issuers() {
-        AuthenticationFile now = file.get();
-        if (current.file != now) {
+        if (current.file != file.get()) {
             synchronized (this) {
+                // Read again, or a thread that has waited here would bring an older file back.
+                AuthenticationFile now = file.get();
                 if (current.file != now) {
                     Current old = current;
                     Current next = of(now);

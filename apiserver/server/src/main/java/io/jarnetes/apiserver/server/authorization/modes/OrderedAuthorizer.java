@@ -68,9 +68,10 @@ public final class OrderedAuthorizer implements Authorizer, AutoCloseable {
     }
 
     private Authorizer union() {
-        AuthorizerFile now = file.get();
-        if (current.file != now) {
+        if (current.file != file.get()) {
             synchronized (this) {
+                // Read again, or a thread that has waited here would bring an older file back.
+                AuthorizerFile now = file.get();
                 if (current.file != now) {
                     replace(now);
                 }
