@@ -100,6 +100,11 @@ public final class ApiProbe implements AutoCloseable {
         }
     }
 
+    /** Secrets whose key is lost don't count here: the rest of the cluster is still of use. */
+    boolean isReady() {
+        return get("/readyz?exclude=informer-sync").isPresent();
+    }
+
     /** What to say of a server that hasn't answered: it may be gone, or only slow. */
     String noAnswer() {
         return timedOut ? "no answer in " + limit.toSeconds() + " s" : "no answer";

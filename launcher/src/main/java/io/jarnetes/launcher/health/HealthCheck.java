@@ -110,7 +110,7 @@ public final class HealthCheck {
 
     private ComponentHealth apiserver(ApiProbe api) {
         String version = version(api);
-        boolean ready = isReady(api);
+        boolean ready = api.isReady();
         String health = ready ? OK : version.equals(NONE) ? api.noAnswer() : "not ready";
         return new ComponentHealth(
                 "kube-apiserver", ready, health, NONE, version, lines.apiserverUrl());
@@ -122,7 +122,7 @@ public final class HealthCheck {
         try (ApiProbe component = ApiProbe.selfSigned(url, limit)) {
             boolean answers = component.get("/healthz").isPresent();
             Optional<String> lease = Readiness.lease(api, name);
-            if (answers && lease.isEmpty() && !isReady(api)) {
+            if (answers && lease.isEmpty() && !api.isReady()) {
                 return unknown(name, url);
             }
             boolean leads = Readiness.holds(lease, identity);
@@ -164,10 +164,6 @@ public final class HealthCheck {
         String health = ready ? OK : node.isEmpty() && api.answers() ? "not joined" : "not ready";
         String version = node.at("/status/nodeInfo/kubeletVersion").asString(NONE);
         return new ComponentHealth(worker.name(), ready, health, NONE, version, worker.host());
-    }
-
-    private static boolean isReady(ApiProbe api) {
-        return api.get("/readyz").isPresent();
     }
 
     /** For a component of which only the API server could tell, as when etcd has no quorum. */

@@ -51,7 +51,7 @@ public final class Readiness {
         this.progress = progress;
         String url = lines.apiserverUrl();
         open.put("etcd", new Check(String.join(" ", lines.etcdEndpoints()), etcd::healthy));
-        open.put(API_SERVER, new Check(url, () -> api.get("/readyz").isPresent()));
+        open.put(API_SERVER, new Check(url, api::isReady));
         open.put(
                 "kube-controller-manager",
                 new Check("holds its lease", () -> leads("kube-controller-manager", identity)));

@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Waits at the start until etcd answers, and begins to follow it. */
 final class EtcdStart {
@@ -33,7 +35,14 @@ final class EtcdStart {
     EtcdStart(EtcdConnection etcd, Storage storage, ApiServerConfig config, Log log) {
         this.etcd = etcd;
         this.storage = storage;
-        this.endpoints = String.join(",", config.etcd().endpoints());
+        this.endpoints =
+                Stream.concat(
+                                Stream.of(config.etcd().endpoints()),
+                                config.etcd().overrides().stream()
+                                        .map(ApiServerConfig.Override::endpoints))
+                        .map(members -> String.join(",", members))
+                        .distinct()
+                        .collect(Collectors.joining(" or "));
         this.urls = config.etcd().endpoints();
         this.log = log;
     }

@@ -35,7 +35,6 @@ import io.jarnetes.base.metrics.ProcessMetrics;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -173,17 +172,16 @@ interface ServingModule {
     static Bootstrap.Settings bootstrap(
             ApiServerConfig config, AccessFiles files, PublicAddress address, Signal flowChanges) {
         ApiServerConfig.Network network = config.network();
-        List<String> ranges = network.serviceRanges();
+
         return new Bootstrap.Settings(
                 files.authorizes("RBAC"),
                 address.host(),
                 address.port(),
                 network.publishEndpoints(),
-                ranges,
-                ServiceRange.firstAddress(ranges.getFirst()),
+                network.serviceRanges(),
                 network.kubernetesNodePort(),
                 GoPlatform.hostName(),
-                files.published(config.authentication().frontProxy()),
+                () -> files.published(config.authentication().frontProxy()),
                 flowChanges);
     }
 }

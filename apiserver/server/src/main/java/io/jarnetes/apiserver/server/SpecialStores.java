@@ -11,7 +11,7 @@ import io.jarnetes.apiserver.server.authorization.EscalationCheck;
 import io.jarnetes.apiserver.server.authorization.ParamsCheck;
 import io.jarnetes.apiserver.server.authorization.ReviewStores;
 import io.jarnetes.apiserver.server.health.ComponentStatuses;
-import io.jarnetes.apiserver.server.health.EtcdProbe;
+import io.jarnetes.apiserver.server.health.EtcdProbes;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.registry.Environment;
 import io.jarnetes.apiserver.server.registry.ManagedFieldsStore;
@@ -34,7 +34,7 @@ final class SpecialStores {
     private final AccessFiles files;
     private final Registry registry;
     private final Environment environment;
-    private final EtcdProbe etcd;
+    private final EtcdProbes etcd;
     private final BearerAuthenticator tokens;
     private final Authorizer authorizer;
     private final ServedResources served;
@@ -46,7 +46,7 @@ final class SpecialStores {
             AccessFiles files,
             Registry registry,
             Environment environment,
-            EtcdProbe etcd,
+            EtcdProbes etcd,
             BearerAuthenticator tokens,
             Authorizer authorizer,
             ServedResources served,
@@ -66,7 +66,7 @@ final class SpecialStores {
     void register() {
         ComponentStatuses statuses =
                 new ComponentStatuses(
-                        config.components(), () -> etcd.failure(config.etcd().healthTimeout()));
+                        config.components(), etcd.health(config.etcd().healthTimeout()));
         registry.register(statuses.resource(), "", statuses);
         guardWrites();
         ReviewStores.register(registry, authorizer, store -> noted(store, ""));

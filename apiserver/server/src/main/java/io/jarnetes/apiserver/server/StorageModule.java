@@ -11,6 +11,7 @@ import io.jarnetes.apiserver.schema.defaults.Defaults;
 import io.jarnetes.apiserver.server.customresources.CustomResources;
 import io.jarnetes.apiserver.server.customresources.schema.DefaultsCheck;
 import io.jarnetes.apiserver.server.health.EtcdProbe;
+import io.jarnetes.apiserver.server.health.EtcdProbes;
 import io.jarnetes.apiserver.server.http.Loops;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.registry.Environment;
@@ -33,8 +34,12 @@ import jakarta.inject.Singleton;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** The connection to etcd, the storage, the registry on top of it, and the schemas of both. */
 @Module
@@ -52,21 +57,37 @@ interface StorageModule {
         return etcd.kv();
     }
 
+    /** One connection for each set of members in {@code --etcd-servers-overrides}, in order. */
+    @Provides
+    @Singleton
+    static Map<Set<String>, EtcdKv> overrides(
+            ApiServerConfig config, EtcdConnector connector, Loops loops, Closer closer) {
+        Map<Set<String>, EtcdKv> others = new LinkedHashMap<>();
+        for (ApiServerConfig.Override each : config.etcd().overrides()) {
+            others.computeIfAbsent(
+                    Set.copyOf(each.endpoints()),
+                    _ ->
+                            closer.add(
+                                            connector.connect(
+                                                    config.etcd().at(each.endpoints()), loops),
+                                            EtcdConnection::close)
+                                    .kv());
+        }
+        return others;
+    }
+
     @Provides
     static Storage.Settings settings(
             ApiServerConfig config,
             MediaType stored,
             Encryption encryption,
-            EtcdConnector connector,
-            Loops loops,
-            Closer closer) {
+            Map<Set<String>, EtcdKv> others) {
         ApiServerConfig.Etcd etcd = config.etcd();
         Map<String, EtcdKv> elsewhere = new HashMap<>();
         for (ApiServerConfig.Override each : etcd.overrides()) {
-            EtcdConnection other = connector.connect(etcd.at(each.endpoints()), loops);
             elsewhere.put(
                     each.group() + "/" + each.resource(),
-                    closer.add(other, EtcdConnection::close).kv());
+                    Objects.requireNonNull(others.get(Set.copyOf(each.endpoints()))));
         }
         return new Storage.Settings(
                 etcd.prefix(),
@@ -85,8 +106,11 @@ interface StorageModule {
 
     @Provides
     @Singleton
-    static EtcdProbe probe(Storage storage) {
-        return new EtcdProbe(() -> storage.kv().get(storage.prefix() + "health"));
+    static EtcdProbes probes(Storage storage, Map<Set<String>, EtcdKv> others) {
+        return new EtcdProbes(
+                Stream.concat(Stream.of(storage.kv()), others.values().stream())
+                        .map(kv -> new EtcdProbe(() -> kv.get(storage.prefix() + "health")))
+                        .toList());
     }
 
     /** The built-in resources. Parts that need custom ones, too, ask for {@link Served}. */

@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.apiserver.server.storage.FakeEtcdKv;
 import io.jarnetes.tests.support.Eventually;
 import java.nio.file.Path;
 import java.util.Map;
@@ -32,6 +33,31 @@ class EtcdOverrideTest {
             assertThat(client.call("GET", events, ADMIN, "").body()).contains("\"name\":\"e\"");
             assertThat(api.other().get("/registry/events/default/e").kv()).isNotNull();
             assertThat(api.etcd().get("/registry/events/default/e").kv()).isNull();
+        }
+    }
+
+    @Test
+    void healthDependsOnEachEtcd() throws Exception {
+        String flag =
+                "--etcd-servers-overrides=/events#%1$s,batch/jobs#%1$s"
+                        .formatted(ServedApi.OTHER.getFirst());
+        try (ReadyApi api = new ReadyApi(dir, new FakeEtcdKv(), flag)) {
+            api.server.other().away(true);
+            assertThat(api.call("GET", "/readyz", "").body())
+                    .contains(
+                            "[+]etcd ok",
+                            "[-]etcd-override-0 failed",
+                            "[-]etcd-override-readiness-0 failed")
+                    .doesNotContain("etcd-override-1");
+            assertThat(api.call("GET", "/healthz", "").status()).isEqualTo(500);
+            assertThat(api.call("GET", "/livez", "").status()).isEqualTo(500);
+            assertThat(api.call("GET", "/livez?exclude=etcd&verbose", "").body())
+                    .contains("[+]etcd-override-0 excluded with etcd: ok", "livez check passed");
+            assertThat(
+                            api.get("/api/v1/componentstatuses/etcd-1")
+                                    .at("/conditions/0/status")
+                                    .asString())
+                    .isEqualTo("False");
         }
     }
 }

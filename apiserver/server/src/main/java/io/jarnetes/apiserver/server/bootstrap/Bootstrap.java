@@ -3,11 +3,17 @@ package io.jarnetes.apiserver.server.bootstrap;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
+import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.registry.Registry;
+import io.jarnetes.apiserver.server.registry.RequestContext;
+import io.jarnetes.apiserver.server.registry.kinds.BuiltInRegistry;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.syntax.IpAddress;
+import io.jarnetes.net.Urls;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.net.InetAddress;
@@ -17,9 +23,11 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -33,6 +41,8 @@ public final class Bootstrap implements AutoCloseable {
     private static final Duration RENEW = Duration.ofSeconds(10);
     private static final Duration NAMESPACES = Duration.ofMinutes(1);
     private static final Duration FLOWS = Duration.ofMinutes(1);
+    private static final Duration AUTHENTICATION = Duration.ofSeconds(2);
+    private static final Duration IDENTITIES = Duration.ofHours(1);
     private static final Duration LATER = Duration.ofSeconds(1);
 
     /**
@@ -46,6 +56,7 @@ public final class Bootstrap implements AutoCloseable {
     private final Hooks hooks;
     private final Clock clock;
     private final Log log;
+    private final Registry registry;
     private final Storage storage;
     private final TreeCodec codec;
     private final MediaType stored;
@@ -63,7 +74,6 @@ public final class Bootstrap implements AutoCloseable {
      * @param port the port on which it listens
      * @param publish whether this server becomes an endpoint of the Service kubernetes
      * @param serviceCidrs {@code --service-cluster-ip-range}
-     * @param clusterIp the first address of the first range: the {@code kubernetes} Service's
      * @param nodePort the node port of the {@code kubernetes} Service; 0 for none
      * @param host this machine's name
      * @param authentication data of ConfigMap extension-apiserver-authentication; empty for none
@@ -75,10 +85,9 @@ public final class Bootstrap implements AutoCloseable {
             int port,
             boolean publish,
             List<String> serviceCidrs,
-            String clusterIp,
             int nodePort,
             String host,
-            Map<String, String> authentication,
+            Supplier<Map<String, String>> authentication,
             Signal flowChanges) {}
 
     @Inject
@@ -97,6 +106,7 @@ public final class Bootstrap implements AutoCloseable {
         this.hooks = hooks;
         this.clock = clock;
         this.log = log;
+        this.registry = registry;
         this.storage = storage;
         this.codec = codec;
         this.stored = stored;
@@ -134,13 +144,14 @@ public final class Bootstrap implements AutoCloseable {
                     flows.statuses();
                     steps.afterwards("flow-control-status", LATER, () -> keep(flows));
                 });
-        steps.loop(
-                "service-cidr",
-                Hooks.SERVICE_CIDR,
-                RENEW,
-                new KubernetesService(seeder, settings, clock)::renew);
+        services();
         kubernetesEndpoints();
-        steps.once("config-maps", Hooks.AUTHENTICATION, this::authentication);
+        steps.loop(
+                "config-maps",
+                Hooks.AUTHENTICATION,
+                AUTHENTICATION,
+                new TrustedClients(seeder, settings.authentication, Clock.systemUTC())::renew);
+        steps.aside("secrets", this::secrets);
         steps.once("token-tracking", Hooks.TOKEN_TRACKING, this::tokenTracking);
         steps.once("api-services", Hooks.API_SERVICES, this::apiServices);
         identity();
@@ -155,6 +166,38 @@ public final class Bootstrap implements AutoCloseable {
         flows.statuses();
         steps.whenever("flow-control-status", settings.flowChanges::await, flows::statuses);
         steps.whenever("flow-control-objects", () -> Steps.sleep(FLOWS), flows::keep);
+    }
+
+    private void services() {
+        WarningEvents warnings = new WarningEvents(seeder, clock, log);
+        KubernetesService service = new KubernetesService(seeder, settings, warnings, clock);
+        steps.loop("service-cidr", Hooks.SERVICE_CIDR, RENEW, service::renew);
+        steps.loop(
+                "service-repair",
+                Hooks.SERVICE_REPAIR,
+                RENEW,
+                BuiltInRegistry.serviceRepair(registry, clock, warnings)::run);
+    }
+
+    /**
+     * Succeeds once the Secrets can be decrypted. Other damage doesn't depend on this server's
+     * flags.
+     */
+    private void secrets() {
+        try {
+            seeder.store("", "secrets").list(RequestContext.internal(""), ListOptions.CACHED);
+        } catch (ApiException e) {
+            String why = String.valueOf(e.getMessage());
+            if (why.contains("unable to transform key")) {
+                hooks.secrets(Optional.of(why));
+                throw new IllegalStateException(
+                        "not ready, because --encryption-provider-config lacks a key: " + why);
+            }
+            if (!Steps.unreadable(e)) {
+                throw e;
+            }
+        }
+        hooks.secrets(Optional.empty());
     }
 
     private void namespaces() {
@@ -177,33 +220,10 @@ public final class Bootstrap implements AutoCloseable {
                         stored,
                         storage.prefix(),
                         seeder,
-                        settings.advertise.getHostAddress(),
+                        IpAddress.text(settings.advertise.getAddress()),
                         settings.port);
         endpoints = reconciler;
         steps.renew("endpoints", Hooks.KUBERNETES_SERVICE, RENEW, reconciler::renew);
-    }
-
-    private void authentication() {
-        if (settings.authentication.isEmpty()) {
-            return;
-        }
-        String name = "extension-apiserver-authentication";
-        ObjectNode wanted = SystemObjects.configMap("kube-system", name, settings.authentication);
-        ObjectNode found = seeder.get("", "configmaps", "kube-system", name).orElse(null);
-        if (found == null) {
-            seeder.create("", "configmaps", wanted);
-        } else if (!found.path("data").equals(wanted.path("data"))) {
-            seeder.update(
-                    "",
-                    "configmaps",
-                    "kube-system",
-                    name,
-                    current -> {
-                        ObjectNode next = current == null ? wanted : current;
-                        next.set("data", wanted.path("data"));
-                        return next;
-                    });
-        }
     }
 
     private void tokenTracking() {
@@ -217,16 +237,43 @@ public final class Bootstrap implements AutoCloseable {
         }
     }
 
+    /** Also removes those of the versions that {@code --runtime-config} has turned off. */
     private void apiServices() {
-        seeder.createMissing(
-                SystemObjects.API_REGISTRATION, "apiservices", SystemObjects.apiServices(table));
+        String group = SystemObjects.API_REGISTRATION;
+        List<ObjectNode> wanted = SystemObjects.apiServices(table);
+        List<String> names = wanted.stream().map(Trees::name).toList();
+        seeder.existing(group, "apiservices")
+                .forEach((name, found) -> {
+                    if (!names.contains(name)
+                            && Trees.text(
+                                            found,
+                                            "metadata",
+                                            "labels",
+                                            "kube-aggregator.kubernetes.io/automanaged")
+                                    .equals("onstart")) {
+                        seeder.delete(group, "apiservices", found);
+                    }
+                });
+        seeder.createMissing(group, "apiservices", wanted);
     }
 
     private void identity() {
         String name = Identity.name(settings.host);
         String holder = name + "_" + UUID.randomUUID();
-        String peer = settings.advertise.getHostAddress() + ":" + settings.port;
+        String peer = Urls.hostPort(IpAddress.text(settings.advertise.getAddress()), settings.port);
         steps.renew("identity", Hooks.IDENTITY, RENEW, () -> renewIdentity(name, holder, peer));
+        Runnable removal = () -> removeIdentities(name);
+        steps.afterwards("identities", LATER, removal);
+        steps.whenever("identities", () -> Steps.sleep(IDENTITIES), removal);
+    }
+
+    /** Deletes the Leases of servers that are gone, or have another host name now. */
+    private void removeIdentities(String own) {
+        String group = SystemObjects.COORDINATION;
+        seeder.existing(group, "leases").values().stream()
+                .filter(lease ->
+                        !Trees.name(lease).equals(own) && Identity.expired(lease, clock.instant()))
+                .forEach(lease -> seeder.delete(group, "leases", lease));
     }
 
     private void renewIdentity(String name, String holder, String peer) {

@@ -19,6 +19,7 @@ public final class Hooks {
     static final String FLOW_CONTROL = "priority-and-fairness-config-producer";
     static final String KUBERNETES_SERVICE = "bootstrap-controller";
     static final String SERVICE_CIDR = "start-kubernetes-service-cidr-controller";
+    static final String SERVICE_REPAIR = "start-service-ip-repair-controllers";
     static final String IDENTITY = "start-kube-apiserver-identity-lease-controller";
     static final String AUTHENTICATION = "start-cluster-authentication-info-controller";
     static final String TOKEN_TRACKING = "start-legacy-token-tracking-controller";
@@ -48,7 +49,7 @@ public final class Hooks {
                     "start-kube-apiserver-identity-lease-garbage-collector",
                     "storage-readiness",
                     TOKEN_TRACKING,
-                    "start-service-ip-repair-controllers",
+                    SERVICE_REPAIR,
                     RBAC,
                     PRIORITY_CLASSES,
                     FLOW_CONTROL,
@@ -66,6 +67,7 @@ public final class Hooks {
             List.of("apiservice-openapi-controller", "apiservice-openapiv3-controller");
 
     private final Map<String, AtomicBoolean> done = new LinkedHashMap<>();
+    private volatile Optional<String> secrets = Optional.of("the Secrets have not been read yet");
 
     /**
      * @param rbac whether an RBAC policy has to be created
@@ -83,6 +85,7 @@ public final class Hooks {
                         FLOW_CONTROL,
                         KUBERNETES_SERVICE,
                         SERVICE_CIDR,
+                        SERVICE_REPAIR,
                         IDENTITY,
                         AUTHENTICATION,
                         TOKEN_TRACKING,
@@ -102,6 +105,18 @@ public final class Hooks {
     boolean finished(String name) {
         AtomicBoolean flag = done.get(name);
         return flag == null || flag.get();
+    }
+
+    /** Notes why the stored Secrets can't be read; empty once they can. */
+    void secrets(Optional<String> failure) {
+        secrets = failure;
+    }
+
+    /** Keeps a server that has started without a needed encryption key from getting requests. */
+    public HealthCheck informerSync() {
+        return new HealthCheck(
+                "informer-sync",
+                () -> finished(INFORMERS) ? secrets : Optional.of("informers not started yet"));
     }
 
     /** The checks of all hooks, with {@code autoregister-completion} at its place. */

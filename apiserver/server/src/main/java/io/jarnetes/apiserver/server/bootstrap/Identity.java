@@ -20,6 +20,7 @@ public final class Identity {
                     .withZone(ZoneOffset.UTC);
     private static final String BASE32 = "abcdefghijklmnopqrstuvwxyz234567";
     private static final int HASH_BYTES = 16;
+    private static final String LABEL = "apiserver.kubernetes.io/identity";
 
     private Identity() {}
 
@@ -62,7 +63,7 @@ public final class Identity {
                         SystemObjects.COORDINATION + "/v1", "Lease", "kube-system", name);
         ObjectNode metadata = Trees.child(lease, "metadata");
         metadata.putObject("labels")
-                .put("apiserver.kubernetes.io/identity", "kube-apiserver")
+                .put(LABEL, "kube-apiserver")
                 .put("kubernetes.io/hostname", host);
         metadata.putObject("annotations").put("kubernetes.io/peer-advertise-address", peerAddress);
         lease.putObject("spec")
@@ -70,6 +71,15 @@ public final class Identity {
                 .put("leaseDurationSeconds", LEASE_SECONDS)
                 .put("renewTime", microTime(now));
         return lease;
+    }
+
+    /** Whether a Lease is that of an API server which no longer renews it. */
+    static boolean expired(ObjectNode lease, Instant now) {
+        String renewed = Trees.text(lease, "spec", "renewTime");
+        long seconds = Trees.number(lease, 0, "spec", "leaseDurationSeconds");
+        return Trees.namespace(lease).equals("kube-system")
+                && Trees.text(lease, "metadata", "labels", LABEL).equals("kube-apiserver")
+                && (renewed.isEmpty() || Instant.parse(renewed).plusSeconds(seconds).isBefore(now));
     }
 
     static String microTime(Instant now) {

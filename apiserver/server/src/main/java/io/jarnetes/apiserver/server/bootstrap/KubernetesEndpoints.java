@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -33,6 +34,7 @@ final class KubernetesEndpoints {
     private final String address;
     private final int port;
     private boolean stopped;
+    private boolean portPublished;
 
     /**
      * @param stored the encoding in which keys are written; every encoding is read
@@ -81,8 +83,22 @@ final class KubernetesEndpoints {
             // Upstream refuses to erase all endpoints of the kubernetes Service, too.
             return;
         }
-        ensure("", "endpoints", endpoints(addresses), "subsets");
-        ensure(DISCOVERY, "endpointslices", slice(addresses), "endpoints", "ports");
+        ObjectNode found = seeder.get("", "endpoints", "default", "kubernetes").orElse(null);
+        int published =
+                found == null ? port : Trees.integer(found.at("/subsets/0/ports/0"), port, "port");
+        // There is one port for all servers. That which started last decides, so they don't take
+        // turns.
+        int chosen = portPublished && !addresses.equals(List.of(address)) ? published : port;
+        ensure("", "endpoints", found, endpoints(addresses, chosen), "subsets");
+        ObjectNode slice = slice(addresses, chosen);
+        found = seeder.get(DISCOVERY, "endpointslices", "default", "kubernetes").orElse(null);
+        if (found != null && !found.path("addressType").equals(slice.path("addressType"))) {
+            // The family of an EndpointSlice can't be changed.
+            seeder.delete(DISCOVERY, "endpointslices", found);
+            found = null;
+        }
+        ensure(DISCOVERY, "endpointslices", found, slice, "endpoints", "ports");
+        portPublished = true;
     }
 
     private List<String> addresses() {
@@ -119,8 +135,12 @@ final class KubernetesEndpoints {
         return value.length > 0 && value[0] == '{' ? MediaType.JSON : MediaType.PROTOBUF;
     }
 
-    private void ensure(String group, String resource, ObjectNode wanted, String... fields) {
-        ObjectNode found = seeder.get(group, resource, "default", "kubernetes").orElse(null);
+    private void ensure(
+            String group,
+            String resource,
+            @Nullable ObjectNode found,
+            ObjectNode wanted,
+            String... fields) {
         if (found == null) {
             seeder.create(group, resource, wanted);
             return;
@@ -145,7 +165,7 @@ final class KubernetesEndpoints {
         }
     }
 
-    private ObjectNode endpoints(List<String> addresses) {
+    private static ObjectNode endpoints(List<String> addresses, int port) {
         ObjectNode endpoints = SystemObjects.object("v1", "Endpoints", "default", "kubernetes");
         Trees.child(endpoints, "metadata")
                 .putObject("labels")
@@ -153,28 +173,29 @@ final class KubernetesEndpoints {
         ObjectNode subset = endpoints.putArray("subsets").addObject();
         ArrayNode list = subset.putArray("addresses");
         addresses.forEach(ip -> list.addObject().put("ip", ip));
-        ports(subset);
+        ports(subset, port);
         return endpoints;
     }
 
-    private ObjectNode slice(List<String> addresses) {
+    private static ObjectNode slice(List<String> addresses, int port) {
         ObjectNode slice =
                 SystemObjects.object(DISCOVERY + "/v1", "EndpointSlice", "default", "kubernetes");
         Trees.child(slice, "metadata")
                 .putObject("labels")
                 .put("kubernetes.io/service-name", "kubernetes");
-        slice.put("addressType", address.contains(":") ? "IPv6" : "IPv4");
+        List<String> ipv4 = addresses.stream().filter(ip -> !ip.contains(":")).toList();
+        slice.put("addressType", ipv4.isEmpty() ? "IPv6" : "IPv4");
         ArrayNode list = slice.putArray("endpoints");
-        for (String ip : addresses) {
+        for (String ip : ipv4.isEmpty() ? addresses : ipv4) {
             ObjectNode endpoint = list.addObject();
             endpoint.putArray("addresses").add(ip);
             endpoint.putObject("conditions").put("ready", true);
         }
-        ports(slice);
+        ports(slice, port);
         return slice;
     }
 
-    private void ports(ObjectNode parent) {
+    private static void ports(ObjectNode parent, int port) {
         parent.putArray("ports")
                 .addObject()
                 .put("name", "https")

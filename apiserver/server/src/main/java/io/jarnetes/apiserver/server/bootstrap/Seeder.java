@@ -4,14 +4,17 @@ import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.informers.Informer;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
+import io.jarnetes.apiserver.server.registry.DeleteOptions;
 import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.registry.UpdateFunction;
 import io.jarnetes.apiserver.server.storage.ObjectWatch;
+import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.storage.WatchEvent;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,11 +79,14 @@ final class Seeder {
     }
 
     Optional<ObjectNode> get(String group, String resource, String namespace, String name) {
+        return store(group, resource).find(namespace, name);
+    }
+
+    /** An object as the cache has it, which costs etcd nothing once that is loaded. */
+    Optional<StoredObject> cached(String group, String resource, String namespace, String name) {
         try {
             return Optional.of(
-                    store(group, resource)
-                            .get(RequestContext.internal(namespace), name, "")
-                            .tree());
+                    store(group, resource).get(RequestContext.internal(namespace), name, "0"));
         } catch (ApiException e) {
             if (e.is("NotFound")) {
                 return Optional.empty();
@@ -129,6 +135,22 @@ final class Seeder {
                         change,
                         false,
                         AdmissionHook.NONE);
+    }
+
+    /** Deletes an object, unless it has changed since it was read. */
+    void delete(String group, String resource, ObjectNode object) {
+        try {
+            store(group, resource)
+                    .delete(
+                            RequestContext.internal(Trees.namespace(object)),
+                            Trees.name(object),
+                            new DeleteOptions(null, null, null, Meta.resourceVersion(object), null),
+                            AdmissionHook.NONE);
+        } catch (ApiException e) {
+            if (!e.is("NotFound") && !e.is("Conflict")) {
+                throw e;
+            }
+        }
     }
 
     /** Sets the status, through the status subresource if there is one. */

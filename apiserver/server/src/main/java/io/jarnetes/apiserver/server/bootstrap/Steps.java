@@ -60,6 +60,11 @@ final class Steps implements AutoCloseable {
                 });
     }
 
+    /** Runs a task until it succeeds, without holding back {@link #afterwards}. */
+    void aside(String name, Runnable task) {
+        thread(name, () -> untilDone(name, "", task));
+    }
+
     /**
      * Runs a task for which nothing waits, some time after all steps are done, so that it doesn't
      * slow down the start of others.
@@ -165,7 +170,7 @@ final class Steps implements AutoCloseable {
         }
     }
 
-    private static boolean unreadable(RuntimeException e) {
+    static boolean unreadable(RuntimeException e) {
         return String.valueOf(e.getMessage()).matches(".*unable to (decode|transform) key \".*");
     }
 

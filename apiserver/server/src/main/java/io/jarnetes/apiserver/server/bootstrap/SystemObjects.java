@@ -120,20 +120,6 @@ final class SystemObjects {
         return service;
     }
 
-    static ObjectNode ipAddress(String ip, boolean ipv6, String namespace, String service) {
-        ObjectNode address = object(NETWORKING + "/v1", "IPAddress", "", ip);
-        Trees.child(address, "metadata")
-                .putObject("labels")
-                .put("ipaddress.kubernetes.io/ip-family", ipv6 ? "IPv6" : "IPv4")
-                .put("ipaddress.kubernetes.io/managed-by", "ipallocator.k8s.io");
-        address.putObject("spec")
-                .putObject("parentRef")
-                .put("name", service)
-                .put("namespace", namespace)
-                .put("resource", "services");
-        return address;
-    }
-
     /** One APIService for each version that this server serves itself. */
     static List<ObjectNode> apiServices(ResourceTable table) {
         List<ObjectNode> services = new ArrayList<>();

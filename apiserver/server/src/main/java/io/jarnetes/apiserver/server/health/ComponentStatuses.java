@@ -34,12 +34,14 @@ public final class ComponentStatuses implements Store {
 
     /**
      * @param ports of the other programs
-     * @param etcdFailure the problem with etcd; empty if it answers
+     * @param etcd a check for each etcd cluster
      */
-    public ComponentStatuses(ComponentPorts ports, Supplier<Optional<String>> etcdFailure) {
+    public ComponentStatuses(ComponentPorts ports, List<HealthCheck> etcd) {
         checks.put("scheduler", () -> refusal(ports.scheduler()));
         checks.put("controller-manager", () -> refusal(ports.controllerManager()));
-        checks.put("etcd-0", etcdFailure);
+        for (int i = 0; i < etcd.size(); i++) {
+            checks.put("etcd-" + i, etcd.get(i).failure());
+        }
     }
 
     private static Optional<String> refusal(int port) {

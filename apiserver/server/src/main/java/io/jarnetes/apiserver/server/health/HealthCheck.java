@@ -8,9 +8,14 @@ import java.util.function.Supplier;
  * One check.
  *
  * @param name as verbose output shows it
+ * @param group a second name by which {@code ?exclude} leaves it out
  * @param failure the current problem, or empty; it is only logged, never sent to clients
  */
-public record HealthCheck(String name, Supplier<Optional<String>> failure) {
+public record HealthCheck(String name, String group, Supplier<Optional<String>> failure) {
+
+    public HealthCheck(String name, Supplier<Optional<String>> failure) {
+        this(name, name, failure);
+    }
 
     /** A check that always passes. */
     public static HealthCheck passing(String name) {

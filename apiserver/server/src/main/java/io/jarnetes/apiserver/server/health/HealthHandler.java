@@ -5,12 +5,13 @@ import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.http.answers.Answers;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Serves one of the three paths in upstream's format: {@code ok}, or a line for each check with
@@ -63,12 +64,16 @@ public final class HealthHandler implements ApiHandler {
     }
 
     private void all(Map<String, List<String>> query, ApiResponse response) {
-        Set<String> excluded = new HashSet<>(query.getOrDefault("exclude", List.of()));
+        List<String> excluded = query.getOrDefault("exclude", List.of());
+        Set<String> unknown = new TreeSet<>(excluded);
         StringBuilder lines = new StringBuilder();
         List<String> failed = new ArrayList<>();
         for (HealthCheck check : checks) {
-            if (excluded.remove(check.name())) {
-                lines.append("[+]").append(check.name()).append(" excluded: ok\n");
+            if (excluded.contains(check.name()) || excluded.contains(check.group())) {
+                boolean named = excluded.contains(check.name());
+                unknown.remove(named ? check.name() : check.group());
+                lines.append("[+]").append(check.name()).append(" excluded");
+                lines.append(named ? "" : " with " + check.group()).append(": ok\n");
                 continue;
             }
             Optional<String> failure = run(check);
@@ -79,10 +84,9 @@ public final class HealthHandler implements ApiHandler {
                 lines.append("[+]").append(check.name()).append(" ok\n");
             }
         }
-        if (!excluded.isEmpty()) {
+        if (!unknown.isEmpty()) {
             lines.append("warn: some health checks cannot be excluded: no matches for ");
-            lines.append(
-                    String.join(", ", excluded.stream().map(text -> '"' + text + '"').toList()));
+            lines.append(String.join(",", unknown.stream().map(GoQuote::of).toList()));
             lines.append('\n');
         }
         if (!failed.isEmpty()) {

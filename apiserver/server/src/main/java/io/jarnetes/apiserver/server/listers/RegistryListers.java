@@ -22,11 +22,6 @@ import tools.jackson.databind.node.ObjectNode;
 @Singleton
 public final class RegistryListers implements Listers {
 
-    private static final ListOptions CACHED =
-            new ListOptions("", "", "0", "", 0, "", false, null, null);
-    private static final ListOptions CONSISTENT =
-            new ListOptions("", "", "", "", 0, "", false, null, null);
-
     /**
      * Enough for the objects that a busy server reads again and again: namespaces, accounts,
      * classes.
@@ -96,7 +91,7 @@ public final class RegistryListers implements Listers {
             return List.of();
         }
         List<StoredObject> items =
-                store.get().list(RequestContext.internal(namespace), CACHED).items();
+                store.get().list(RequestContext.internal(namespace), ListOptions.CACHED).items();
         // A long list would only push out objects that are read often.
         boolean few = items.size() <= TREES / 8;
         return items.stream().map(item -> few ? tree(item) : item.tree()).toList();
@@ -105,6 +100,7 @@ public final class RegistryListers implements Listers {
     @Override
     public void catchUp(String group, String resource, String namespace) {
         registry.find(new GroupResource(group, resource), "")
-                .ifPresent(store -> store.list(RequestContext.internal(namespace), CONSISTENT));
+                .ifPresent(
+                        store -> store.list(RequestContext.internal(namespace), ListOptions.ALL));
     }
 }

@@ -23,4 +23,8 @@ public record ListOptions(
 
     /** Lists everything in its current state. */
     public static final ListOptions ALL = new ListOptions("", "", "", "", 0, "", false, null, null);
+
+    /** Everything that the cache has now, which may be behind etcd. */
+    public static final ListOptions CACHED =
+            new ListOptions("", "", "0", "", 0, "", false, null, null);
 }

@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.routes;
 
 import io.jarnetes.apiserver.server.bootstrap.Hooks;
-import io.jarnetes.apiserver.server.health.EtcdProbe;
+import io.jarnetes.apiserver.server.health.EtcdProbes;
 import io.jarnetes.apiserver.server.health.HealthCheck;
 import io.jarnetes.apiserver.server.health.HealthHandler;
 import io.jarnetes.apiserver.server.http.answers.PathMux;
@@ -18,15 +18,15 @@ import java.util.Optional;
 public final class HealthPaths {
 
     private final ApiServerConfig config;
-    private final EtcdProbe probe;
+    private final EtcdProbes probes;
     private final Hooks hooks;
     private final Log log;
     private volatile boolean stopping;
 
     @Inject
-    HealthPaths(ApiServerConfig config, EtcdProbe probe, Hooks hooks, Log log) {
+    HealthPaths(ApiServerConfig config, EtcdProbes probes, Hooks hooks, Log log) {
         this.config = config;
-        this.probe = probe;
+        this.probes = probes;
         this.hooks = hooks;
         this.log = log;
     }
@@ -38,26 +38,28 @@ public final class HealthPaths {
 
     void install(PathMux mux) {
         List<HealthCheck> first = List.of(HealthCheck.passing("ping"), HealthCheck.passing("log"));
-        HealthCheck etcd =
-                new HealthCheck("etcd", () -> probe.failure(config.etcd().healthTimeout()));
+        List<HealthCheck> etcd = probes.health(config.etcd().healthTimeout());
+        // With reloading, upstream has a single check for all KMS plugins, even if there are none.
+        List<HealthCheck> kms =
+                config.etcd().encryptionReload()
+                        ? List.of(HealthCheck.passing("kms-providers"))
+                        : List.of();
         List<HealthCheck> live = new ArrayList<>(first);
         live.add(HealthCheck.passing("loopback-serving-certificate"));
-        live.add(etcd);
-        if (config.etcd().encryptionReload()) {
-            // With reloading, upstream has a single check for all KMS plugins, even if there are
-            // none.
-            live.add(HealthCheck.passing("kms-providers"));
-        }
+        live.addAll(etcd);
         List<HealthCheck> healthy = new ArrayList<>(live);
+        healthy.addAll(kms);
         healthy.addAll(hooks.checks());
         long graceEnds = System.nanoTime() + config.requests().livezGrace().toNanos();
         hooks.checks().forEach(check -> live.add(check.from(graceEnds)));
         List<HealthCheck> ready = new ArrayList<>(first);
-        ready.add(etcd);
-        ready.add(
-                new HealthCheck(
-                        "etcd-readiness", () -> probe.failure(config.etcd().readyTimeout())));
-        ready.add(HealthCheck.passing("informer-sync"));
+        List<HealthCheck> readiness = probes.readiness(config.etcd().readyTimeout());
+        for (int i = 0; i < etcd.size(); i++) {
+            ready.add(etcd.get(i));
+            ready.add(readiness.get(i));
+        }
+        ready.addAll(kms);
+        ready.add(hooks.informerSync());
         ready.addAll(hooks.checks());
         ready.add(
                 new HealthCheck(

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the other programs are looked for on their configured ports. */
@@ -36,7 +36,8 @@ class ComponentPortsTest {
             closed.close();
             ComponentStatuses statuses =
                     new ComponentStatuses(
-                            new ComponentPorts(scheduler.getLocalPort(), gone), Optional::empty);
+                            new ComponentPorts(scheduler.getLocalPort(), gone),
+                            List.of(HealthCheck.passing("etcd")));
             assertThat(status(statuses, "scheduler")).contains("\"message\":\"ok\"");
             assertThat(status(statuses, "controller-manager"))
                     .contains("127.0.0.1:" + gone + ": connect: connection refused");

@@ -58,11 +58,27 @@ final class ResourceQuotaPlugin implements AdmissionPlugin {
         }
         List<ObjectNode> quotas = listers.list("", "resourcequotas", attributes.namespace());
         limited.check(attributes, usage, quotas, object);
+        List<ObjectNode> matching =
+                quotas.stream().filter(quota -> matches(usage, quota, object)).toList();
+        for (ObjectNode quota : matching) {
+            check(attributes, usage, quota, object);
+            if (attributes.dryRun()) {
+                charged(attributes, usage, quota.deepCopy(), object);
+            } else if (matching.size() > 1 && !delta(attributes, usage, quota, object).isEmpty()) {
+                // A refund is only the last resort: the controller may have counted again before
+                // it.
+                listers.live("", "resourcequotas", attributes.namespace(), Trees.name(quota))
+                        .ifPresent(now -> charged(attributes, usage, now.deepCopy(), object));
+            }
+        }
         List<String> charged = new ArrayList<>();
         try {
-            for (ObjectNode quota : quotas) {
-                if (matches(usage, quota, object)) {
-                    charge(attributes, usage, quota, object);
+            for (ObjectNode quota : matching) {
+                if (!attributes.dryRun() && !delta(attributes, usage, quota, object).isEmpty()) {
+                    ledger.change(
+                            attributes.namespace(),
+                            Trees.name(quota),
+                            now -> charged(attributes, usage, now, object));
                     charged.add(Trees.name(quota));
                 }
             }
@@ -80,7 +96,7 @@ final class ResourceQuotaPlugin implements AdmissionPlugin {
         return PodResources.quantities(quota, "status", "used");
     }
 
-    private void charge(
+    private static void check(
             AdmissionAttributes attributes, QuotaUsage usage, ObjectNode quota, ObjectNode object) {
         Set<String> counted = new TreeSet<>(usage.counted(hard(quota).keySet()));
         String missing = usage.missing(counted, object);
@@ -97,14 +113,6 @@ final class ResourceQuotaPlugin implements AdmissionPlugin {
                             + String.join(",", counted));
         }
         refuseNegative(attributes, usage.of(object));
-        if (attributes.dryRun()) {
-            charged(attributes, usage, quota.deepCopy(), object);
-        } else if (!delta(attributes, usage, quota, object).isEmpty()) {
-            ledger.change(
-                    attributes.namespace(),
-                    Trees.name(quota),
-                    now -> charged(attributes, usage, now, object));
-        }
     }
 
     private static void refuseNegative(
@@ -168,9 +176,6 @@ final class ResourceQuotaPlugin implements AdmissionPlugin {
     /** Takes a charge back because another quota has refused the request. */
     private void refund(
             AdmissionAttributes attributes, QuotaUsage usage, String name, ObjectNode object) {
-        if (attributes.dryRun()) {
-            return;
-        }
         ledger.change(
                 attributes.namespace(),
                 name,

@@ -75,7 +75,7 @@ public final class GenericStore implements Store {
         return info;
     }
 
-    Strategy strategy() {
+    public Strategy strategy() {
         return strategy;
     }
 

@@ -21,12 +21,14 @@ import io.jarnetes.apiserver.server.registry.pods.PodSubresources;
 import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
 import io.jarnetes.apiserver.server.registry.services.ClusterIps;
 import io.jarnetes.apiserver.server.registry.services.NodePorts;
+import io.jarnetes.apiserver.server.registry.services.ServiceRepair;
 import io.jarnetes.apiserver.server.registry.services.ServiceSettings;
 import io.jarnetes.apiserver.server.registry.services.ServiceStrategy;
 import io.jarnetes.apiserver.server.storage.ResourceStorage;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
 import io.jarnetes.kubemodel.LabelSelector;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -91,6 +93,13 @@ public final class BuiltInRegistry {
                         defaults);
         table.all().forEach(builder::add);
         return builder.registry;
+    }
+
+    /** Creates the repair of what the Services of a registry from {@link #create} allocate. */
+    public static ServiceRepair serviceRepair(
+            Registry registry, InstantSource clock, ServiceRepair.Warnings warnings) {
+        GenericStore services = (GenericStore) registry.store("", "services");
+        return ((ServiceStrategy) services.strategy()).repair(registry, clock, warnings);
     }
 
     /** The version in which a resource's trees are kept: the stored one if it is served. */

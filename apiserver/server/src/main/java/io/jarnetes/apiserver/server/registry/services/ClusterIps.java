@@ -14,18 +14,29 @@ import io.jarnetes.kubemodel.syntax.IpAddress;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Allocates addresses by creating IPAddress objects: whoever creates one has the address. Random
  * addresses come from the upper part of the range first, as upstream's, so that fixed ones in the
  * lower part stay free.
+ *
+ * <p>The stored ServiceCIDRs say which addresses there are. The flag only decides the families, and
+ * stands in for the ServiceCIDR {@code kubernetes} while that doesn't exist.
  */
 public final class ClusterIps {
 
-    private static final int MAX_TRIES = 4_096;
+    private static final String FAMILY_LABEL = "ipaddress.kubernetes.io/ip-family";
+    static final String MANAGER_LABEL = "ipaddress.kubernetes.io/managed-by";
+    static final String MANAGER = "ipallocator.k8s.io";
+
+    /** After this many collisions it is cheaper to list the addresses that are taken. */
+    private static final int BLIND_TRIES = 8;
+
     private static final int MIN_STATIC = 16;
     private static final int MAX_STATIC = 256;
     private static final int STATIC_SHARE = 16;
@@ -65,8 +76,9 @@ public final class ClusterIps {
 
     /** Allocates a certain address. */
     void take(String address, ObjectNode service, boolean dryRun) throws AllocationException {
-        byte[] bytes = IpAddress.bytes(address);
-        boolean inside = bytes != null && (gives(ranges, bytes) || gives(added(), bytes));
+        boolean inside =
+                gives(usable(ListOptions.CACHED), address)
+                        || gives(usable(ListOptions.ALL), address);
         if (!inside) {
             throw new AllocationException("the provided network does not match the current range");
         }
@@ -76,44 +88,59 @@ public final class ClusterIps {
         }
     }
 
-    private static boolean gives(List<AddressRange> ranges, byte[] address) {
-        return ranges.stream().anyMatch(range -> range.gives(address));
+    static boolean gives(List<AddressRange> ranges, String address) {
+        byte[] bytes = IpAddress.sloppy(address);
+        return bytes != null && ranges.stream().anyMatch(range -> range.gives(bytes));
     }
 
-    /** The ranges of ServiceCIDR objects that aren't being deleted. */
-    private List<AddressRange> added() {
+    static List<AddressRange> ranges(ObjectNode cidr) {
+        return Trees.texts(cidr, "spec", "cidrs").stream().map(AddressRange::parse).toList();
+    }
+
+    /** The ranges from which new addresses may come. */
+    private List<AddressRange> usable(ListOptions options) {
         List<AddressRange> found = new ArrayList<>();
-        RequestContext context = RequestContext.internal("");
-        for (StoredObject each : cidrs.get().list(context, ListOptions.ALL).items()) {
+        boolean hasDefault = false;
+        for (StoredObject each : cidrs.get().list(RequestContext.internal(""), options).items()) {
             ObjectNode cidr = each.tree();
-            if (!Meta.deleting(cidr)) {
-                Trees.texts(cidr.path("spec").path("cidrs"))
-                        .forEach(text -> found.add(AddressRange.parse(text)));
+            boolean isDefault = Meta.name(cidr).equals("kubernetes");
+            hasDefault |= isDefault;
+            boolean unready =
+                    Trees.items(cidr, "status", "conditions").stream()
+                            .anyMatch(condition ->
+                                    Trees.text(condition, "type").equals("Ready")
+                                            && !Trees.text(condition, "status").equals("True"));
+            if (!Meta.deleting(cidr) && !unready) {
+                found.addAll(isDefault ? 0 : found.size(), ranges(cidr));
             }
+        }
+        if (!hasDefault) {
+            found.addAll(ranges);
         }
         return found;
     }
 
     /** Allocates any free address of a family; a dry run returns the network's own. */
     String takeAny(String family, ObjectNode service, boolean dryRun) throws AllocationException {
-        for (AddressRange range : ranges) {
-            if (!range.family().equals(family)) {
-                continue;
-            }
-            if (dryRun) {
-                return range.at(BigInteger.valueOf(-1));
-            }
-            BigInteger size = range.size();
-            BigInteger fixed = staticPart(size);
-            String taken = walk(range, fixed, size, service);
-            if (taken.isEmpty()) {
-                taken = walk(range, BigInteger.ZERO, fixed, service);
-            }
-            if (!taken.isEmpty()) {
-                return taken;
+        // The cache may not have a ServiceCIDR yet that was added a moment ago.
+        for (ListOptions options : List.of(ListOptions.CACHED, ListOptions.ALL)) {
+            for (AddressRange range : usable(options)) {
+                if (range.family().equals(family)) {
+                    String taken =
+                            dryRun ? range.at(BigInteger.valueOf(-1)) : takeIn(range, service);
+                    if (!taken.isEmpty()) {
+                        return taken;
+                    }
+                }
             }
         }
         throw new AllocationException("range is full");
+    }
+
+    private String takeIn(AddressRange range, ObjectNode service) {
+        BigInteger fixed = staticPart(range.size());
+        String taken = walk(range, fixed, range.size(), service);
+        return taken.isEmpty() ? walk(range, BigInteger.ZERO, fixed, service) : taken;
     }
 
     /** The size of the lower part, which is kept for addresses that users choose. */
@@ -130,26 +157,44 @@ public final class ClusterIps {
             return "";
         }
         BigInteger start = BigInteger.valueOf(random.nextLong() & Long.MAX_VALUE).mod(width);
-        int tries = width.min(BigInteger.valueOf(MAX_TRIES)).intValue();
-        for (int i = 0; i < tries; i++) {
-            BigInteger index = start.add(BigInteger.valueOf(i)).mod(width).add(from);
-            String address = range.at(index);
-            if (create(address, service)) {
+        Set<String> taken = Set.of();
+        for (long i = 0; width.compareTo(BigInteger.valueOf(i)) > 0; i++) {
+            if (i == BLIND_TRIES) {
+                taken = taken();
+            }
+            String address = range.at(start.add(BigInteger.valueOf(i)).mod(width).add(from));
+            if (!taken.contains(address) && create(address, service)) {
                 return address;
             }
         }
         return "";
     }
 
-    private boolean create(String address, ObjectNode service) {
+    private Set<String> taken() {
+        return addresses.get().list(RequestContext.internal(""), ListOptions.ALL).items().stream()
+                .map(each -> each.key().substring(each.key().lastIndexOf('/') + 1))
+                .collect(Collectors.toSet());
+    }
+
+    /** The name of an address's IPAddress: a Service may spell it in another way. */
+    static String name(String address) {
+        byte[] bytes = IpAddress.sloppy(address);
+        return bytes == null ? address : IpAddress.text(bytes);
+    }
+
+    static String family(String address) {
+        return address.indexOf(':') < 0 ? "IPv4" : "IPv6";
+    }
+
+    /** False if the address is allocated already. */
+    boolean create(String address, ObjectNode service) {
         ObjectNode object = Trees.object();
         object.put("kind", "IPAddress");
         object.put("apiVersion", "networking.k8s.io/v1");
         ObjectNode metadata = object.putObject("metadata");
-        metadata.put("name", address);
+        metadata.put("name", name(address));
         ObjectNode labels = metadata.putObject("labels");
-        labels.put("ipaddress.kubernetes.io/ip-family", address.indexOf(':') < 0 ? "IPv4" : "IPv6");
-        labels.put("ipaddress.kubernetes.io/managed-by", "ipallocator.k8s.io");
+        labels.put(FAMILY_LABEL, family(name(address))).put(MANAGER_LABEL, MANAGER);
         ObjectNode parent = object.putObject("spec").putObject("parentRef");
         parent.put("resource", "services");
         parent.put("namespace", Meta.namespace(service));
@@ -167,16 +212,20 @@ public final class ClusterIps {
 
     /** Releases an address; does nothing if it isn't allocated. */
     void release(String address) {
+        release(address, DeleteOptions.DEFAULT);
+    }
+
+    void release(String address, DeleteOptions options) {
         try {
             addresses
                     .get()
                     .delete(
                             RequestContext.internal(""),
-                            address,
-                            DeleteOptions.DEFAULT,
+                            name(address),
+                            options,
                             AdmissionHook.NONE);
         } catch (ApiException e) {
-            if (!e.is("NotFound")) {
+            if (!e.is("NotFound") && !e.is("Conflict")) {
                 throw e;
             }
         }

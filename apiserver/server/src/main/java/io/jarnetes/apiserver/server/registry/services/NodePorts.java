@@ -5,22 +5,31 @@ import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.storage.UpdateStep;
 import io.jarnetes.kubemodel.Trees;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.List;
+import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Allocates node ports by setting bits in {@code /registry/ranges/servicenodeports}, a {@code v1
- * RangeAllocation} whose data is a big-endian number: bit i stands for port first + i.
+ * RangeAllocation} whose data is a big-endian number: bit i stands for port first + i. The object
+ * names its own range, which is another after {@code --service-node-port-range} has changed.
  */
 public final class NodePorts {
 
     static final String TAKEN = "provided port is already allocated";
 
     private static final String NAME = "servicenodeports";
+    private static final int MIN_STATIC = 16;
+    private static final int MAX_STATIC = 128;
+    private static final int STATIC_SHARE = 32;
 
     private final ResourceStorage ranges;
     private final int first;
@@ -40,30 +49,52 @@ public final class NodePorts {
     }
 
     void take(int port) throws AllocationException {
-        if (port < first || port >= first + size) {
+        if (!inRange(port)) {
             throw new AllocationException(
                     "provided port is not in the valid range. The range of valid ports is "
-                            + first
-                            + "-"
-                            + (first + size - 1));
+                            + range());
         }
         if (!tryTake(port - first)) {
             throw new AllocationException(TAKEN);
         }
     }
 
-    /** Whether a port is allocated now; false for ports outside of the range. */
-    boolean isTaken(int port) {
-        return port >= first
-                && port < first + size
-                && bits(ranges.get(ranges.key("", NAME))).testBit(port - first);
+    boolean inRange(int port) {
+        return port >= first && port < first + size;
     }
 
+    String range() {
+        return first + "-" + (first + size - 1);
+    }
+
+    /** Whether a port is allocated now; false for ports outside of the range. */
+    boolean isTaken(int port) {
+        return inRange(port) && bits(ranges.get(ranges.key("", NAME))).testBit(port - first);
+    }
+
+    /** The allocated ports of the range. */
+    Set<Integer> taken() {
+        BigInteger bits = bits(ranges.get(ranges.key("", NAME)));
+        return IntStream.range(0, size)
+                .filter(bits::testBit)
+                .mapToObj(index -> first + index)
+                .collect(Collectors.toSet());
+    }
+
+    /** The revision of the last change that the cache has seen. */
+    long revision() {
+        StoredObject cached = ranges.cached(ranges.key("", NAME));
+        return cached == null ? 0 : cached.revision();
+    }
+
+    /** As upstream, leaves the lowest ports to those who ask for them, while there are others. */
     int takeAny() throws AllocationException {
         BigInteger bits = bits(ranges.get(ranges.key("", NAME)));
-        int start = random.nextInt(size);
+        int fixed =
+                size <= MIN_STATIC ? 0 : Math.clamp(size / STATIC_SHARE, MIN_STATIC, MAX_STATIC);
+        int start = random.nextInt(size - fixed);
         for (int i = 0; i < size; i++) {
-            int index = (start + i) % size;
+            int index = i < size - fixed ? fixed + (start + i) % (size - fixed) : size - 1 - i;
             if (!bits.testBit(index) && tryTake(index)) {
                 return first + index;
             }
@@ -86,27 +117,50 @@ public final class NodePorts {
     }
 
     void release(Collection<Integer> ports) {
-        if (ports.isEmpty()) {
-            return;
+        if (!ports.isEmpty()) {
+            change(List.of(), ports);
         }
+    }
+
+    /**
+     * Allocates some ports and releases others, and stores the result for the present range.
+     *
+     * @return those of {@code used} that weren't allocated
+     */
+    List<Integer> change(Collection<Integer> used, Collection<Integer> free) {
+        List<Integer> added = new ArrayList<>();
         ranges.update(
                 ranges.key("", NAME),
                 current -> {
+                    added.clear();
                     BigInteger bits = bits(current);
-                    for (int port : ports) {
-                        if (port >= first && port < first + size) {
+                    for (int port : used) {
+                        if (inRange(port) && !bits.testBit(port - first)) {
+                            added.add(port);
+                            bits = bits.setBit(port - first);
+                        }
+                    }
+                    for (int port : free) {
+                        if (inRange(port)) {
                             bits = bits.clearBit(port - first);
                         }
                     }
                     return new UpdateStep.Write(allocation(bits), 0);
                 });
+        return added;
     }
 
-    private static BigInteger bits(@Nullable StoredObject stored) {
-        String data = stored == null ? "" : stored.tree().path("data").asString("");
-        return data.isEmpty()
-                ? BigInteger.ZERO
-                : new BigInteger(1, Base64.getDecoder().decode(data));
+    /** The stored bits, moved to the present range. */
+    private BigInteger bits(@Nullable StoredObject stored) {
+        ObjectNode allocation = stored == null ? Trees.object() : stored.tree();
+        BigInteger bits =
+                new BigInteger(1, Base64.getDecoder().decode(Trees.text(allocation, "data")));
+        String range = Trees.text(allocation, "range");
+        if (range.equals(range()) || !range.matches("\\d{1,5}-\\d+")) {
+            return bits;
+        }
+        int storedFirst = Integer.parseInt(range.substring(0, range.indexOf('-')));
+        return bits.shiftLeft(storedFirst - first).mod(BigInteger.ONE.shiftLeft(size));
     }
 
     private ObjectNode allocation(BigInteger bits) {
@@ -114,7 +168,7 @@ public final class NodePorts {
         allocation.put("kind", "RangeAllocation");
         allocation.put("apiVersion", "v1");
         allocation.putObject("metadata");
-        allocation.put("range", first + "-" + (first + size - 1));
+        allocation.put("range", range());
         byte[] number = bits.toByteArray();
         int from = number.length > 1 && number[0] == 0 ? 1 : 0;
         byte[] trimmed =

@@ -70,7 +70,7 @@ final class PortAllocation {
      * longer needs are released later.
      */
     void update(ObjectNode spec, JsonNode before) {
-        Set<Integer> had = ServiceFields.nodePorts(before);
+        Set<Integer> had = ServiceFields.heldPorts(before);
         Set<String> used = new HashSet<>();
         for (ObjectNode port : wanting(spec)) {
             int asked = nodePort(port);
@@ -92,7 +92,7 @@ final class PortAllocation {
             }
         }
         healthPort(spec, had);
-        Set<Integer> has = ServiceFields.nodePorts(spec);
+        Set<Integer> has = ServiceFields.heldPorts(spec);
         had.stream().filter(each -> !has.contains(each)).forEach(reservation.oldPorts::add);
     }
 

@@ -47,6 +47,11 @@ final class ServiceFields {
         return ports;
     }
 
+    /** The node ports that are allocated. An ExternalName may name some too, but never has them. */
+    static Set<Integer> heldPorts(JsonNode spec) {
+        return external(spec) ? nodePorts(spec) : Set.of();
+    }
+
     /** Whether traffic from outside the cluster can reach the Service. */
     static boolean reachable(JsonNode spec) {
         return external(spec)

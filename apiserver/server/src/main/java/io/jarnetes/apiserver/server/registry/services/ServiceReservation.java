@@ -1,6 +1,8 @@
 package io.jarnetes.apiserver.server.registry.services;
 
+import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.Reservation;
+import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,15 +23,29 @@ final class ServiceReservation implements Reservation {
 
     @Override
     public void commit() {
-        oldAddresses.forEach(addresses::release);
-        ports.release(oldPorts);
+        release(oldAddresses, oldPorts);
     }
 
     @Override
     public void rollBack() {
-        takenAddresses.forEach(addresses::release);
-        ports.release(takenPorts);
-        takenAddresses.clear();
-        takenPorts.clear();
+        release(takenAddresses, takenPorts);
+    }
+
+    /** Never changes the request's response: what can't be released is left to the repair. */
+    private void release(List<String> freeAddresses, List<Integer> freePorts) {
+        // A request that has timed out is interrupted, and etcd's client would give up at once.
+        boolean interrupted = Thread.interrupted();
+        try {
+            freeAddresses.forEach(addresses::release);
+            ports.release(freePorts);
+        } catch (ApiException | StorageException e) {
+            // etcd doesn't answer. ServiceRepair finds and reports the leak.
+        } finally {
+            freeAddresses.clear();
+            freePorts.clear();
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 }

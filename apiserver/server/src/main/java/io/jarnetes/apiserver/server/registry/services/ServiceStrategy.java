@@ -2,12 +2,14 @@ package io.jarnetes.apiserver.server.registry.services;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Reservation;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +29,12 @@ public final class ServiceStrategy implements Strategy {
     public ServiceStrategy(ClusterIps addresses, NodePorts ports) {
         this.addresses = addresses;
         this.ports = ports;
+    }
+
+    /** Creates the repair of what this strategy allocates. */
+    public ServiceRepair repair(
+            Registry registry, InstantSource clock, ServiceRepair.Warnings warnings) {
+        return new ServiceRepair(registry, addresses, ports, clock, warnings);
     }
 
     @Override
@@ -90,10 +98,6 @@ public final class ServiceStrategy implements Strategy {
             reservation.rollBack();
             throw invalid(service, errors);
         }
-        if (context.dryRun()) {
-            reservation.takenAddresses.clear();
-            reservation.takenPorts.clear();
-        }
         return reservation;
     }
 
@@ -131,16 +135,18 @@ public final class ServiceStrategy implements Strategy {
         List<String> wanted = Trees.texts(spec.path("clusterIPs"));
         List<String> families = Trees.texts(spec.path("ipFamilies"));
         List<String> got = new ArrayList<>();
+        // A dry run takes nothing, and may name the address of another Service.
+        List<String> taken = context.dryRun() ? new ArrayList<>() : reservation.takenAddresses;
         for (int i = 0; i < Math.max(1, families.size()); i++) {
             String asked = i < wanted.size() ? wanted.get(i) : "";
             try {
                 if (asked.isEmpty()) {
                     asked = addresses.takeAny(families.get(i), service, context.dryRun());
-                    reservation.takenAddresses.add(asked);
+                    taken.add(asked);
                 } else if (i >= before.path("clusterIPs").size() && !held(before).contains(asked)) {
                     // Validation refuses an address in the place of another one.
                     addresses.take(asked, service, context.dryRun());
-                    reservation.takenAddresses.add(asked);
+                    taken.add(asked);
                 }
                 got.add(asked);
             } catch (AllocationException e) {
@@ -164,11 +170,17 @@ public final class ServiceStrategy implements Strategy {
     @Override
     public void released(ObjectNode service) {
         JsonNode spec = service.path("spec");
-        held(spec).forEach(addresses::release);
-        ports.release(ServiceFields.nodePorts(spec));
+        ServiceReservation reservation = new ServiceReservation(addresses, ports);
+        reservation.oldAddresses.addAll(held(spec));
+        reservation.oldPorts.addAll(ServiceFields.heldPorts(spec));
+        reservation.commit();
     }
 
-    private static Set<String> held(JsonNode spec) {
+    /** The allocated addresses. An ExternalName may name one too, but never has it. */
+    static Set<String> held(JsonNode spec) {
+        if (!ServiceFields.needsClusterIp(spec)) {
+            return Set.of();
+        }
         Set<String> held = new HashSet<>(Trees.texts(spec.path("clusterIPs")));
         held.add(clusterIp(spec));
         held.remove("");

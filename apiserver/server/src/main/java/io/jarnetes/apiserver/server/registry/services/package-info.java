@@ -3,7 +3,8 @@
  * bitmap), and the rules of Services.
  *
  * <p>Invariants: an address or port in a stored Service is allocated; what a failed write has
- * allocated is released.
+ * allocated is released. {@code ServiceRepair} restores both after a crash or a change of the
+ * ranges.
  *
  * <p>Threads: shared by all requests; every allocation is a conditional write in etcd, so several
  * apiservers agree.
