@@ -29,6 +29,7 @@
 
   <modules>
     <module>lib/text</module>
+    <module>lib/os</module>
     <module>lib/net</module>
     <module>lib/base</module>
     <module>etcd/proto</module>
@@ -304,6 +305,11 @@
         <scope>import</scope>
       </dependency>
 
+      <dependency>
+        <groupId>io.jarnetes</groupId>
+        <artifactId>os</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <dependency>
         <groupId>io.jarnetes</groupId>
         <artifactId>text</artifactId>

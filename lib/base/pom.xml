@@ -14,6 +14,10 @@
   <dependencies>
     <dependency>
       <groupId>io.jarnetes</groupId>
+      <artifactId>os</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
       <artifactId>text</artifactId>
     </dependency>
     <dependency>

@@ -42,6 +42,11 @@
         </dependency>
         <dependency>
           <groupId>io.jarnetes</groupId>
+          <artifactId>os</artifactId>
+          <scope>compile</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.jarnetes</groupId>
           <artifactId>base</artifactId>
           <scope>compile</scope>
         </dependency>

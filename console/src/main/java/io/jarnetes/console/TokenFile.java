@@ -2,11 +2,11 @@ package io.jarnetes.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.jarnetes.os.Platform;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /** Keeps a console's token, so that open tabs survive a restart. */
 public final class TokenFile {
@@ -22,10 +22,8 @@ public final class TokenFile {
             Files.delete(file);
         }
         if (!Files.exists(file)) {
-            Files.createFile(
-                    file,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rw-------")));
+            Platform.current().createPrivate(file);
+
             Files.writeString(file, Console.newToken() + "\n");
         }
         try (InputStream in = Files.newInputStream(file)) {

@@ -111,7 +111,7 @@ public final class ControlPlane implements AutoCloseable {
             @Nullable UpConsole console,
             Progress progress,
             CompletableFuture<Void> stop) {
-        refuseWindows();
+
         DataDirectory directory = DataDirectory.open(options.dataDir());
         DockerWorkers workers = new DockerWorkers(directory.path());
         try {
@@ -132,16 +132,6 @@ public final class ControlPlane implements AutoCloseable {
             discard(directory, e);
             directory.close();
             throw e;
-        }
-    }
-
-    /** Keys and data are protected by POSIX file modes, which Windows doesn't have. */
-    private static void refuseWindows() {
-        String system = System.getProperty("os.name", "");
-        if (system.startsWith("Windows")) {
-            throw new UserException(
-                    "this is %s, which has no POSIX file modes to protect private keys: start jarnetes in WSL 2"
-                            .formatted(system));
         }
     }
 

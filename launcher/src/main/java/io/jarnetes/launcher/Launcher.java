@@ -8,6 +8,7 @@ import io.jarnetes.launcher.commands.CommandName;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.TextEncoding;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.os.Platform;
 import io.jarnetes.pki.PkiException;
 import io.jarnetes.text.pem.TlsException;
 import java.security.Security;
@@ -38,7 +39,7 @@ public final class Launcher {
             }
         }
         prepareProcess();
-        List<String> words = List.of(args);
+        List<String> words = Platform.current().arguments(List.of(args));
         int status = run(words, System.getenv(), stop);
         System.out.flush();
         System.err.flush();

@@ -18,6 +18,7 @@ import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.Terminal;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.workers.WorkerFlags;
+import io.jarnetes.os.Platform;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
@@ -174,6 +175,7 @@ final class UpCommand extends OwnCommand {
             Invocation invocation,
             @Nullable Owner owner) {
         PrintStream out = invocation.out();
+        Platform.current().listenForStop(options.dataDir(), () -> invocation.stop().complete(null));
         try (ControlPlane cluster =
                 ControlPlane.start(
                         options,

@@ -1,5 +1,6 @@
 package io.jarnetes.pki;
 
+import io.jarnetes.os.Platform;
 import io.jarnetes.text.SavedText;
 import io.jarnetes.text.pem.Pem;
 import io.jarnetes.text.pem.TlsException;
@@ -9,7 +10,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -145,10 +145,15 @@ final class PemFiles {
                 Files.createDirectories(folder);
             }
             Files.deleteIfExists(part);
-            Files.createFile(
-                    part,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString(secret ? "rw-------" : "rw-r--r--")));
+            if (secret) {
+                Platform.current().createPrivate(part);
+            } else if (part.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                Files.createFile(
+                        part,
+                        PosixFilePermissions.asFileAttribute(
+                                PosixFilePermissions.fromString("rw-r--r--")));
+            }
+
             Files.writeString(part, text, StandardCharsets.UTF_8);
             return part;
         } catch (IOException e) {
@@ -160,11 +165,7 @@ final class PemFiles {
 
     private static void commit(Path part, Path file) {
         try {
-            Files.move(
-                    part,
-                    file,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+            Platform.current().rename(part, file);
         } catch (IOException e) {
             PkiException failure = new PkiException(file + " can't be written: " + reason(e), e);
             discard(part, failure);

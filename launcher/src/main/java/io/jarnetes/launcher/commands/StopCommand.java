@@ -8,6 +8,7 @@ import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.docker.DockerWorkers;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
+import io.jarnetes.os.Platform;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -55,7 +56,7 @@ public final class StopCommand extends OwnCommand {
         Optional<ProcessHandle> process = process(dir);
         if (process.isPresent()) {
             long pid = process.get().pid();
-            if (!process.get().destroy()) {
+            if (!Platform.current().requestStop(process.get(), dir)) {
                 throw new UserException(
                         "process %d, which runs the control plane on %s, belongs to another user"
                                 .formatted(pid, dir));

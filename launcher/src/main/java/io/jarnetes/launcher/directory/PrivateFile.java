@@ -1,10 +1,9 @@
 package io.jarnetes.launcher.directory;
 
+import io.jarnetes.os.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /** Writes a file that only its owner can read, and that nobody sees half-written. */
 public final class PrivateFile {
@@ -13,10 +12,9 @@ public final class PrivateFile {
     public static void write(Path file, String text) throws IOException {
         Path part = file.resolveSibling(file.getFileName() + ".part");
         Files.deleteIfExists(part);
-        Files.createFile(
-                part,
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Platform.current().createPrivate(part);
+
         Files.writeString(part, text);
-        Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+        Platform.current().rename(part, file);
     }
 }

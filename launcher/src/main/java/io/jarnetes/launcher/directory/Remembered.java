@@ -4,12 +4,12 @@ import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.WorkerOptions;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.os.Platform;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
@@ -205,11 +205,7 @@ public final class Remembered {
         try (OutputStream out = Files.newOutputStream(part)) {
             values.store(out, "Settings that a restart keeps, and those of the last start.");
         }
-        Files.move(
-                part,
-                dir.resolve(FILE),
-                StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
+        Platform.current().rename(part, dir.resolve(FILE));
     }
 
     public static String newIdentity(String host) {

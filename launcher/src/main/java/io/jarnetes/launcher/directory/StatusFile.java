@@ -3,11 +3,11 @@ package io.jarnetes.launcher.directory;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.os.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class StatusFile {
     public static void write(Path dir, List<ComponentStatus> statuses) throws IOException {
         Path part = dir.resolve(FILE + ".part");
         Files.write(part, statuses.stream().map(StatusFile::line).toList());
-        Files.move(part, dir.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+        Platform.current().rename(part, dir.resolve(FILE));
     }
 
     private static String line(ComponentStatus status) {

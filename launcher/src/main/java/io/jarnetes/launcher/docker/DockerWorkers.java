@@ -11,6 +11,7 @@ import io.jarnetes.launcher.network.BindAddress;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.workers.Worker;
 import io.jarnetes.launcher.workers.WorkerFiles;
+import io.jarnetes.os.Platform;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,9 +86,8 @@ public final class DockerWorkers {
     }
 
     private void requireLocalEngine() {
-        String system = System.getProperty("os.name", "");
-        if (!system.equals("Linux")) {
-            throw unsuitable("this is " + system);
+        if (!Platform.current().runsContainers()) {
+            throw unsuitable("this isn't Linux");
         }
         docker.requireEngine();
         String engine = docker.run("info", "--format={{.OperatingSystem}} {{.SecurityOptions}}");

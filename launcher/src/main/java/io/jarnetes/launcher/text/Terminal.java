@@ -1,18 +1,12 @@
 package io.jarnetes.launcher.text;
 
 import io.jarnetes.base.Invocation;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
+import io.jarnetes.os.Platform;
 
 /** The terminal that a command prints to, if there is one. */
 public final class Terminal {
 
     private static final int UNLIMITED = Integer.MAX_VALUE;
-    private static final int PATIENCE_SECONDS = 2;
-
-    /** If standard output is a terminal, prints its size to standard error. */
-    private static final String SIZE = "test -t 1 && stty size <&1 >&2";
 
     private Terminal() {}
 
@@ -23,30 +17,7 @@ public final class Terminal {
         if (invocation.out() != System.out) {
             return UNLIMITED;
         }
-        try {
-            Process process =
-                    new ProcessBuilder("sh", "-c", SIZE)
-                            .redirectOutput(ProcessBuilder.Redirect.INHERIT)
-                            .start();
-            String size =
-                    new String(process.getErrorStream().readAllBytes(), StandardCharsets.US_ASCII);
-            process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
-            return columns(size);
-        } catch (IOException e) {
-            return UNLIMITED;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return UNLIMITED;
-        }
-    }
-
-    /**
-     * @param size rows and columns, as stty prints them
-     */
-    public static int columns(String size) {
-        String[] numbers = size.strip().split(" ");
-        boolean known = numbers.length == 2 && numbers[1].matches("[1-9][0-9]{0,5}");
-        return known ? Integer.parseInt(numbers[1]) : UNLIMITED;
+        return Platform.current().terminalColumns().orElse(UNLIMITED);
     }
 
     /**

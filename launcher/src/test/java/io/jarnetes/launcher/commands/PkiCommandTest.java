@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.launcher.text.Columns;
-import io.jarnetes.launcher.text.Terminal;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.PkiException;
 import io.jarnetes.pki.PkiFolder;
@@ -99,11 +98,9 @@ class PkiCommandTest {
     void tablesFitTheTerminal() {
         List<List<String>> rows =
                 List.of(List.of("NAME", "SANS"), List.of("a", "localhost,127.0.0.1"));
-        assertThat(Columns.text(rows, Terminal.columns("")))
+        assertThat(Columns.text(rows, Integer.MAX_VALUE))
                 .isEqualTo("NAME   SANS\na      localhost,127.0.0.1\n");
-        assertThat(Columns.text(rows, Terminal.columns("24 16\n")))
-                .isEqualTo("NAME   SANS\na      localh...\n");
-        assertThat(Terminal.columns("0 0")).isEqualTo(Integer.MAX_VALUE);
+        assertThat(Columns.text(rows, 16)).isEqualTo("NAME   SANS\na      localh...\n");
     }
 
     @Test

@@ -1,8 +1,8 @@
 package io.jarnetes.base;
 
+import io.jarnetes.os.Platform;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.util.Locale;
 
 /** The platform by Go's names, which upstream's programs print and scripts look for. */
 public final class GoPlatform {
@@ -11,18 +11,18 @@ public final class GoPlatform {
 
     /** Such as {@code linux/arm64}. */
     public static String name() {
-        return name(System.getProperty("os.name", ""), System.getProperty("os.arch", ""));
+        return name(Platform.current(), System.getProperty("os.arch", ""));
     }
 
-    static String name(String system, String machine) {
-        String os = system.startsWith("Mac") ? "darwin" : system.toLowerCase(Locale.ROOT);
+    static String name(Platform platform, String machine) {
+
         String arch =
                 switch (machine) {
                     case "aarch64" -> "arm64";
                     case "x86_64" -> "amd64";
                     default -> machine;
                 };
-        return os + "/" + arch;
+        return platform.name() + "/" + arch;
     }
 
     /** The name of this machine; localhost if it doesn't resolve. */

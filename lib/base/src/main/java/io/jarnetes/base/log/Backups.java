@@ -1,5 +1,6 @@
 package io.jarnetes.base.log;
 
+import io.jarnetes.os.Platform;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -9,7 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -100,19 +100,16 @@ final class Backups implements AutoCloseable {
             return;
         }
         Files.createDirectories(folder);
-        if (!folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.createFile(file);
-            return;
-        }
         // Unlike Files.createFile, this follows a symbolic link whose target is missing.
-        Files.newByteChannel(
-                        file,
-                        Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
-                        PosixFilePermissions.asFileAttribute(
-                                PosixFilePermissions.fromString("rw-------")))
+        Platform.current()
+                .openPrivate(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE))
                 .close();
+
         PosixFileAttributeView view =
                 Files.getFileAttributeView(file, PosixFileAttributeView.class);
+        if (view == null) {
+            return;
+        }
         try {
             PosixFileAttributes before = Files.readAttributes(model, PosixFileAttributes.class);
             view.setGroup(before.group());

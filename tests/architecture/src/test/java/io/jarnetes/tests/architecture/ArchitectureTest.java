@@ -255,6 +255,7 @@ class ArchitectureTest {
                     .dependOnClassesThat(
                             resideInAPackage("io.jarnetes..")
                                     .and(resideOutsideOfPackage("io.jarnetes.pki.."))
+                                    .and(resideOutsideOfPackage("io.jarnetes.os.."))
                                     .and(resideOutsideOfPackage("io.jarnetes.text..")));
 
     @ArchTest

@@ -28,6 +28,15 @@ class TextArchitectureTest {
                     .resideOutsideOfPackages("io.jarnetes.text..", "java..", "org.jspecify..");
 
     @ArchTest
+    static final ArchRule osNeedsOnlyTheJdk =
+            noClasses()
+                    .that()
+                    .resideInAPackage("io.jarnetes.os..")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideOutsideOfPackages("io.jarnetes.os..", "java..", "org.jspecify..");
+
+    @ArchTest
     static final ArchRule onlyTextParsesCertificatesAndKeys =
             noClasses()
                     .that()

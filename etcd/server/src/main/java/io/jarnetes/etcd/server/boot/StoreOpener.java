@@ -13,6 +13,7 @@ import io.jarnetes.etcd.storage.auth.TokenProvider;
 import io.jarnetes.etcd.storage.auth.TokenProviders;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.backend.BackendOptions;
+import io.jarnetes.etcd.storage.backend.Replacement;
 import io.jarnetes.etcd.storage.bbolt.Options;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.lease.Lessor;
@@ -128,8 +129,7 @@ public final class StoreOpener {
         }
         // The present database is replaced only by one that can be opened.
         Backend.requireSound(disk, snapshotter.databasePath(index), options(), index);
-        disk.rename(snapshotter.databasePath(index), databasePath());
-        disk.syncDirectory(config.snapPath());
+        Replacement.replace(disk, snapshotter.databasePath(index), databasePath());
         return true;
     }
 

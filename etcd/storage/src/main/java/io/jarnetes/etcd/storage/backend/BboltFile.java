@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class BboltFile implements BackendFile {
     // Revisions come in rising order, so pages that split can stay nearly full.
     private static final double RISING_FILL_PERCENT = 0.9;
-    private static final String LEFT_OVER_PREFIX = ".tmp";
+
     // etcd's are ten.
     private static final int MOST_NAMES = 100;
     private static final String ADVICE =
@@ -46,7 +46,7 @@ final class BboltFile implements BackendFile {
 
     static BboltFile open(Disk disk, Path path, Options options) {
         if (!options.readOnly()) {
-            removeLeftOvers(disk, path);
+            Replacement.recover(disk, path);
         }
         BboltFile file = new BboltFile(disk, path, options, Db.open(disk, path, options));
         try {
@@ -98,20 +98,6 @@ final class BboltFile implements BackendFile {
             }
             return true;
         });
-    }
-
-    /** Deletes the files of a defragmentation that was interrupted by a crash. */
-    private static void removeLeftOvers(Disk disk, Path path) {
-        Path directory = path.toAbsolutePath().getParent();
-        Path name = path.getFileName();
-        if (directory == null || name == null) {
-            return;
-        }
-        for (String other : disk.list(directory)) {
-            if (other.startsWith(name + LEFT_OVER_PREFIX)) {
-                disk.delete(directory.resolve(other));
-            }
-        }
     }
 
     @Override
@@ -175,39 +161,33 @@ final class BboltFile implements BackendFile {
 
     @Override
     public BackendFile defragmented() {
-        Path target = path.resolveSibling(path.getFileName() + LEFT_OVER_PREFIX + ".defrag");
+        Path target = Replacement.defragTarget(path);
         disk.delete(target);
-        Db fresh = Db.open(disk, target, options);
         boolean done = false;
         try {
-            Db.compact(db, fresh);
-            fresh.sync();
+            try (Db fresh = Db.open(disk, target, options)) {
+                Db.compact(db, fresh);
+                fresh.sync();
+            }
             // After the rename this file has no name any more. Anything written to it would be lost
             // at the next start.
             replaced = true;
-            disk.rename(target, path);
-            disk.syncDirectory(parent());
+            Replacement.replace(disk, target, path);
             done = true;
         } finally {
             if (!done) {
-                fresh.close();
                 disk.delete(target);
             }
         }
-        return new BboltFile(disk, path, options, fresh);
-    }
-
-    private Path parent() {
-        Path directory = path.toAbsolutePath().getParent();
-        if (directory == null) {
-            throw new IllegalStateException("the db file has no directory: " + path);
-        }
-        return directory;
+        return new BboltFile(disk, path, options, Db.open(disk, path, options));
     }
 
     @Override
     public void close() {
         db.close();
+        if (writable()) {
+            Replacement.deleteOld(disk, path);
+        }
     }
 
     private static final class TxReader implements Reader {

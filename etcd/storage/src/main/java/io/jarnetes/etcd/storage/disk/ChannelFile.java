@@ -1,5 +1,7 @@
 package io.jarnetes.etcd.storage.disk;
 
+import io.jarnetes.os.LockKind;
+import io.jarnetes.os.SystemFile;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -84,8 +86,12 @@ final class ChannelFile implements DiskFile {
 
     @Override
     public void preallocate(long size) {
-        if (!system.allocate(size) && size() < size) {
-            truncate(size);
+        try {
+            if (!system.allocate(size) && size() < size) {
+                truncate(size);
+            }
+        } catch (IOException e) {
+            throw failed("cannot reserve " + size + " bytes", e);
         }
     }
 
@@ -114,7 +120,11 @@ final class ChannelFile implements DiskFile {
         if (!writable && kind == LockKind.OPEN_FILE_DESCRIPTION) {
             throw new DiskException(path, "a write lock needs a file opened for writing");
         }
-        return system.tryLock(kind);
+        try {
+            return system.tryLock(kind);
+        } catch (IOException e) {
+            throw new DiskException(path, Reasons.of(e), e);
+        }
     }
 
     @Override

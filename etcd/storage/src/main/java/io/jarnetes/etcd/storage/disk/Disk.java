@@ -22,8 +22,20 @@ public interface Disk {
     /** Creates a directory and its parents with mode 0700; an existing one is left unchanged. */
     void createDirectories(Path directory);
 
-    /** Renames a file or directory, replacing a file of the new name in one step. */
+    /**
+     * Renames a file or directory, replacing a file of the new name in one step. Close what is to
+     * be written further first: on a Windows drive, a directory with an open file can't be renamed,
+     * and a renamed open file has no size.
+     */
     void rename(Path from, Path to);
+
+    /**
+     * Like {@link #rename}, but returns false at once if the system refuses to replace the file.
+     */
+    default boolean tryRename(Path from, Path to) {
+        rename(from, to);
+        return true;
+    }
 
     /** Deletes a file or an empty directory; {@code false} when there was none. */
     boolean delete(Path path);

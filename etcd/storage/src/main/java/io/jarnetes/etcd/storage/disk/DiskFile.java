@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.storage.disk;
 
+import io.jarnetes.os.LockKind;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.storage.disk;
 
+import io.jarnetes.os.Platform;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -8,7 +9,6 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 /** The machine's file system. */
 final class FileDisk implements Disk {
     private static final int LONGEST_LISTING = 1_000_000;
+
+    private final Platform platform = Platform.current();
 
     @Override
     public DiskFile open(Path path, OpenMode mode) {
@@ -35,12 +37,16 @@ final class FileDisk implements Disk {
                                     StandardOpenOption.CREATE_NEW);
                 };
         try {
-            var permissions =
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rw-------"));
-            FileChannel channel = FileChannel.open(path, options, permissions);
+            FileChannel channel = platform.openPrivate(path, options);
             boolean writable = mode != OpenMode.READ;
-            return new ChannelFile(path, channel, writable, SystemFile.of(path, channel, writable));
+            try {
+                return new ChannelFile(
+                        path, channel, writable, platform.systemFile(path, channel, writable));
+            } catch (IOException e) {
+                channel.close();
+                throw e;
+            }
+
         } catch (NoSuchFileException _) {
             throw new MissingFileException(path, "it can't be opened");
         } catch (IOException e) {
@@ -70,10 +76,8 @@ final class FileDisk implements Disk {
     @Override
     public void createDirectories(Path directory) {
         try {
-            Files.createDirectories(
-                    directory,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rwx------")));
+            platform.createPrivateDirectories(directory);
+
         } catch (IOException e) {
             throw new DiskException(directory, "cannot make directory: " + Reasons.of(e), e);
         }
@@ -82,9 +86,19 @@ final class FileDisk implements Disk {
     @Override
     public void rename(Path from, Path to) {
         try {
-            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+            platform.rename(from, to);
         } catch (IOException e) {
             throw new DiskException(from, "cannot rename to " + to + ": " + Reasons.of(e), e);
+        }
+    }
+
+    @Override
+    public boolean tryRename(Path from, Path to) {
+        try {
+            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+            return true;
+        } catch (IOException e) {
+            return false;
         }
     }
 
@@ -99,8 +113,8 @@ final class FileDisk implements Disk {
 
     @Override
     public void syncDirectory(Path directory) {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
+        try {
+            platform.syncDirectory(directory);
         } catch (IOException e) {
             throw new DiskException(directory, "cannot sync directory: " + Reasons.of(e), e);
         }

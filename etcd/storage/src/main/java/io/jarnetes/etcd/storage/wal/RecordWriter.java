@@ -39,6 +39,11 @@ final class RecordWriter {
         zeroedTo = 0;
     }
 
+    /** Continues in the same file, which was closed and opened again. */
+    void reopened(DiskFile same) {
+        file = same;
+    }
+
     /** The offset of the next frame, after all frames in the buffer. */
     long end() {
         return offset + buffer.position();

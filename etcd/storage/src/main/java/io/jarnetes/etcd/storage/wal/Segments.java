@@ -3,8 +3,8 @@ package io.jarnetes.etcd.storage.wal;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.disk.DiskFile;
 import io.jarnetes.etcd.storage.disk.FileLockedException;
-import io.jarnetes.etcd.storage.disk.LockKind;
 import io.jarnetes.etcd.storage.disk.OpenMode;
+import io.jarnetes.os.LockKind;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -61,16 +61,16 @@ final class Segments {
         return directory;
     }
 
-    void add(SegmentName name, DiskFile file) {
+    /** Opens and locks a segment, as the last one. */
+    DiskFile open(SegmentName name) {
+        DiskFile file = disk.open(directory.resolve(name.fileName()), OpenMode.WRITE);
         held.addLast(new Segment(name, file));
+        lock(file);
+        return file;
     }
 
     void openFrom(long index) {
-        for (SegmentName name : SegmentName.from(disk, directory, index)) {
-            DiskFile file = disk.open(directory.resolve(name.fileName()), OpenMode.WRITE);
-            add(name, file);
-            lock(file);
-        }
+        SegmentName.from(disk, directory, index).forEach(this::open);
     }
 
     List<DiskFile> files() {
@@ -118,12 +118,17 @@ final class Segments {
         return create(disk, path, options);
     }
 
-    /** Adds a file made by {@link #newSpare} to the log, after its first records were written. */
-    void addSpare(DiskFile file, long index) {
+    /**
+     * Adds a file made by {@link #newSpare} to the log, after its first records were written.
+     *
+     * @param spare closed
+     * @return the same file, opened by its new name
+     */
+    DiskFile addSpare(Path spare, long index) {
         SegmentName name = new SegmentName(held.getLast().name().sequence() + 1, index);
-        disk.rename(file.path(), directory.resolve(name.fileName()));
+        disk.rename(spare, directory.resolve(name.fileName()));
         disk.syncDirectory(directory);
-        add(name, file);
+        return open(name);
     }
 
     void releaseTo(long index) {

@@ -60,23 +60,25 @@ public final class Wal implements AutoCloseable {
         disk.deleteDirectory(aside);
         disk.createDirectories(aside);
         SegmentName name = new SegmentName(0, 0);
-        DiskFile file = Segments.create(disk, aside.resolve(name.fileName()), options);
-        try {
-            RecordWriter writer = new RecordWriter(file, 0, 0);
+        RecordWriter writer;
+        try (DiskFile file = Segments.create(disk, aside.resolve(name.fileName()), options)) {
+            writer = new RecordWriter(file, 0, 0);
             writer.addCrc();
             writer.add(Frame.METADATA, metadata);
             writer.add(Frame.SNAPSHOT, Codec.encode(WalSnapshot.BEGINNING));
             writer.flush(options.segmentBytes());
             Segments.sync(file, options);
-            disk.syncDirectory(aside);
-            disk.delete(directory);
-            disk.rename(aside, directory);
-            disk.syncDirectory(directory.toAbsolutePath().resolveSibling(""));
-            Segments segments = new Segments(disk, directory, options);
-            segments.add(name, file);
+        }
+        disk.syncDirectory(aside);
+        disk.delete(directory);
+        disk.rename(aside, directory);
+        disk.syncDirectory(directory.toAbsolutePath().resolveSibling(""));
+        Segments segments = new Segments(disk, directory, options);
+        try {
+            writer.reopened(segments.open(name));
             return new Wal(segments, options, metadata.clone(), writer, HardState.EMPTY, 0);
         } catch (RuntimeException e) {
-            file.close();
+            segments.close();
             throw e;
         }
     }
@@ -211,7 +213,7 @@ public final class Wal implements AutoCloseable {
         full.truncate(writer.end());
         Segments.sync(full, options);
         DiskFile next = segments.newSpare();
-        try {
+        try (next) {
             writer.moveTo(next);
             writer.addCrc();
             writer.add(Frame.METADATA, metadata);
@@ -220,11 +222,8 @@ public final class Wal implements AutoCloseable {
             }
             writer.flush(options.segmentBytes());
             Segments.sync(next, options);
-        } catch (RuntimeException e) {
-            next.close();
-            throw e;
         }
-        segments.addSpare(next, lastIndex + 1);
+        writer.reopened(segments.addSpare(next.path(), lastIndex + 1));
     }
 
     /** Appends the record of a snapshot, and syncs. */

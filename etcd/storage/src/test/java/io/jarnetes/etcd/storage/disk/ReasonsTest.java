@@ -10,14 +10,11 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 
 class ReasonsTest {
     @Test
     void systemErrorsAreWordedAsInGo() {
-        assertThat(Reasons.of(28)).isEqualTo("no space left on device");
-        assertThat(Reasons.of(122)).isEqualTo("disk quota exceeded");
-        assertThat(Reasons.of(4242)).isEqualTo("errno 4242");
+
         assertThat(Reasons.of(new IOException("No space left on device")))
                 .isEqualTo("no space left on device");
         assertThat(Reasons.of(new AccessDeniedException("/data/db")))
@@ -33,12 +30,5 @@ class ReasonsTest {
                     .isInstanceOf(DiskException.class)
                     .hasMessageEndingWith(": no space left on device");
         }
-    }
-
-    @Test
-    void ofASystemCall(@TempDir Path dir) {
-        assertThatThrownBy(() -> Libc.open(dir, true))
-                .isInstanceOf(DiskException.class)
-                .hasMessage(dir + ": open: is a directory");
     }
 }

@@ -11,6 +11,7 @@ import io.jarnetes.etcd.storage.disk.CorruptFileException;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.disk.FileLockedException;
 import io.jarnetes.etcd.storage.disk.MissingFileException;
+import io.jarnetes.etcd.storage.disk.WindowsDisk;
 import io.jarnetes.tests.support.Seeds;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -31,11 +32,17 @@ class WalTest {
     private static final WalOptions SMALL = new WalOptions(8 << 10, true);
 
     @TempDir Path directory;
-    private final Disk disk = Disk.real();
+    private Disk disk = Disk.real();
 
     @TestFactory
     Stream<DynamicTest> batchesAndRestarts() {
         return Seeds.of(30, seed -> run(directory.resolve("wal" + seed), new Random(seed)));
+    }
+
+    @Test
+    void worksOnAWindowsDrive() {
+        disk = new WindowsDisk(disk);
+        run(directory.resolve("wal"), new Random(1));
     }
 
     private void run(Path path, Random random) {

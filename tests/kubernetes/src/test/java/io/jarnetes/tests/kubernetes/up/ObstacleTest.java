@@ -55,16 +55,6 @@ class ObstacleTest {
     }
 
     @Test
-    void windows() throws IOException {
-        List<String> flags = List.of("-Dos.name=Windows 11");
-        try (Jar jar = Jar.start(dir, List.of(), flags, up())) {
-            assertThat(refused(jar))
-                    .startsWith("up: this is Windows 11, which has no POSIX file modes ");
-        }
-        assertThat(dir.resolve("disk")).doesNotExist();
-    }
-
-    @Test
     void anotherUnix() throws IOException {
         try (Jar jar = Jar.start(dir, List.of(), ANOTHER_UNIX, up("--members", "1"))) {
             jar.awaitOutput("ready in ");

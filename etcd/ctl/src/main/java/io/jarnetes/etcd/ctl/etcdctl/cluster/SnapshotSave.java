@@ -15,14 +15,13 @@ import io.jarnetes.etcd.ctl.text.Bytes;
 import io.jarnetes.etcd.ctl.text.Humanize;
 import io.jarnetes.etcd.proto.etcdserverpb.SnapshotRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.SnapshotResponse;
+import io.jarnetes.os.Platform;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +59,7 @@ final class SnapshotSave {
                 out.force(true);
                 fetched(endpoint, Duration.ofNanos(System.nanoTime() - began));
             }
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+            Platform.current().rename(part, file);
             log(121, 97, "saved", "path", file);
             return version;
         } catch (ClientException e) {
@@ -77,11 +76,9 @@ final class SnapshotSave {
     private FileChannel open() {
         try {
             Files.deleteIfExists(part);
-            return FileChannel.open(
-                    part,
-                    Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE),
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rw-------")));
+            return Platform.current()
+                    .openPrivate(part, Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE));
+
         } catch (IOException e) {
             String why =
                     switch (e) {

@@ -33,9 +33,7 @@ public record ChildExit(int status, String problem) {
                         all.putAll(env);
                     });
         }
-        ProcessBuilder builder =
-                new ProcessBuilder(words.stream().map(Bytes::text).toList())
-                        .redirectInput(Redirect.from(new java.io.File("/dev/null")));
+        ProcessBuilder builder = new ProcessBuilder(words.stream().map(Bytes::text).toList());
         restore(builder.environment());
         env.forEach((name, value) -> builder.environment().put(name, Bytes.text(value)));
         if (standard) {
@@ -45,6 +43,7 @@ public record ChildExit(int status, String problem) {
         }
         try {
             Process process = builder.start();
+            process.getOutputStream().close();
             if (!standard) {
                 process.getInputStream().transferTo(tool.out());
                 tool.out().flush();

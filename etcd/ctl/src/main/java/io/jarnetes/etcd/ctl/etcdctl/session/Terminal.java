@@ -3,11 +3,11 @@ package io.jarnetes.etcd.ctl.etcdctl.session;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.jarnetes.etcd.ctl.command.ExitException;
+import io.jarnetes.os.Platform;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.lang.ProcessBuilder.Redirect;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what people type. */
@@ -18,11 +18,11 @@ public final class Terminal {
     public static String password(Tool tool, String prompt) {
         tool.out().print(prompt);
         tool.out().flush();
-        boolean hidden = tool.in() == System.in && echo("-echo");
+        boolean hidden = tool.in() == System.in && Platform.current().echo(false);
         Runnable show =
                 () -> {
                     if (hidden) {
-                        echo("echo");
+                        Platform.current().echo(true);
                     }
                 };
         // Restore the terminal if the program is ended here.
@@ -34,23 +34,6 @@ public final class Terminal {
             show.run();
             tool.out().println();
             tool.out().flush();
-        }
-    }
-
-    /** Turns the echo on or off; returns whether standard input is a terminal that supports it. */
-    private static boolean echo(String setting) {
-        try {
-            return new ProcessBuilder("stty", setting)
-                            .redirectInput(Redirect.INHERIT)
-                            .redirectError(Redirect.DISCARD)
-                            .start()
-                            .waitFor()
-                    == 0;
-        } catch (IOException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
         }
     }
 

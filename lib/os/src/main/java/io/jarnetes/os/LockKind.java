@@ -1,6 +1,6 @@
-package io.jarnetes.etcd.storage.disk;
+package io.jarnetes.os;
 
-/** The kinds of lock that upstream takes. Java's {@code FileLock} is none of them. */
+/** The kinds of lock that upstream takes on Linux. */
 public enum LockKind {
     /** {@code fcntl(F_OFD_SETLK)} with a write lock on the whole file: WAL segments. */
     OPEN_FILE_DESCRIPTION,

@@ -1,0 +1,77 @@
+package io.jarnetes.os;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/** The operating system. */
+public sealed interface Platform permits Unix, Windows {
+
+    static Platform current() {
+        return named(System.getProperty("os.name", ""));
+    }
+
+    /**
+     * @param system as in Java's {@code os.name}. The BSDs get macOS's calls, which they share.
+     */
+    static Platform named(String system) {
+        if (system.equals("Linux")) {
+            return new Linux();
+        }
+        return system.startsWith("Windows") ? new Windows() : new MacOs();
+    }
+
+    /** Go's name, which upstream's programs print: linux, darwin or windows. */
+    String name();
+
+    /** Whether containers can share this machine's kernel, as real workers do. */
+    boolean runsContainers();
+
+    /** Opens a file. If that creates it, only its owner can read it. */
+    FileChannel openPrivate(Path file, Set<? extends OpenOption> options) throws IOException;
+
+    /** Creates an empty file that only its owner can read; it must not exist. */
+    default void createPrivate(Path file) throws IOException {
+        openPrivate(file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)).close();
+    }
+
+    /**
+     * Creates a directory and its parents for their owner alone; existing ones stay as they are.
+     */
+    void createPrivateDirectories(Path directory) throws IOException;
+
+    /** Renames a file or directory, and replaces a file with the new name in one step. */
+    void rename(Path from, Path to) throws IOException;
+
+    /** Makes creations, renames and deletions in a directory durable. */
+    void syncDirectory(Path directory) throws IOException;
+
+    /**
+     * @param channel of the same file; its owner closes it after the result
+     */
+    SystemFile systemFile(Path file, FileChannel channel, boolean writable) throws IOException;
+
+    /** The program's arguments as they were typed, where Java's launcher has changed them. */
+    List<String> arguments(List<String> given);
+
+    /** The width of the terminal on standard output; empty for a pipe or a file. */
+    OptionalInt terminalColumns();
+
+    /** Shows or hides what is typed; returns whether standard input is a terminal. */
+    boolean echo(boolean shown);
+
+    /**
+     * Asks a process to stop in order; returns false if we may not.
+     *
+     * @param folder where the process {@link #listenForStop listens}
+     */
+    boolean requestStop(ProcessHandle process, Path folder);
+
+    /** Calls {@code stop} when another process requests it, unless that arrives as a signal. */
+    void listenForStop(Path folder, Runnable stop);
+}

@@ -1,0 +1,99 @@
+package io.jarnetes.os;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/** What Linux and macOS have in common. */
+abstract sealed class Unix implements Platform permits Linux, MacOs {
+
+    @Override
+    public FileChannel openPrivate(Path file, Set<? extends OpenOption> options)
+            throws IOException {
+        return FileChannel.open(file, options, mode("rw-------"));
+    }
+
+    @Override
+    public void createPrivateDirectories(Path directory) throws IOException {
+        Files.createDirectories(directory, mode("rwx------"));
+    }
+
+    private static FileAttribute<?> mode(String letters) {
+        return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(letters));
+    }
+
+    @Override
+    public void rename(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    @Override
+    public void syncDirectory(Path directory) throws IOException {
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+    }
+
+    @Override
+    public List<String> arguments(List<String> given) {
+        return given;
+    }
+
+    @Override
+    public OptionalInt terminalColumns() {
+        ProcessBuilder size = new ProcessBuilder("sh", "-c", "test -t 1 && stty size <&1 >&2");
+        return columns(run(size.redirectOutput(Redirect.INHERIT)).orElse(""));
+    }
+
+    /**
+     * @param size rows and columns, as stty prints them
+     */
+    static OptionalInt columns(String size) {
+        String[] numbers = size.strip().split(" ", -1);
+        boolean known = numbers.length == 2 && numbers[1].matches("[1-9][0-9]{0,5}");
+        return known ? OptionalInt.of(Integer.parseInt(numbers[1])) : OptionalInt.empty();
+    }
+
+    @Override
+    public boolean echo(boolean shown) {
+        return run(new ProcessBuilder("stty", shown ? "echo" : "-echo")
+                        .redirectInput(Redirect.INHERIT))
+                .isPresent();
+    }
+
+    /** Returns what the command wrote to standard error; empty if it failed. */
+    private static Optional<String> run(ProcessBuilder command) {
+        try {
+            Process process = command.start();
+            String said =
+                    new String(process.getErrorStream().readAllBytes(), StandardCharsets.US_ASCII);
+            return process.waitFor() == 0 ? Optional.of(said) : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public boolean requestStop(ProcessHandle process, Path folder) {
+        return process.destroy();
+    }
+
+    /** The request is a SIGTERM. */
+    @Override
+    public void listenForStop(Path folder, Runnable stop) {}
+}
