@@ -2,6 +2,7 @@ package io.jarnetes.bench;
 
 import io.jarnetes.bench.apiserver.ApiserverBench;
 import io.jarnetes.bench.apiserver.FirstCreations;
+import io.jarnetes.bench.controlplane.ChurnBench;
 import io.jarnetes.bench.controlplane.DefinitionsBench;
 import io.jarnetes.bench.controlplane.GrowthBench;
 import io.jarnetes.bench.controlplane.IdleBench;
@@ -110,8 +111,9 @@ final class Main {
                                 ended.completeExceptionally(e);
                             }
                         });
+        int planned = area.equals("churn") ? ChurnBench.minutes(run.options()) : 0;
         try {
-            ended.get(run.size(120, 8, 8), TimeUnit.MINUTES);
+            ended.get(planned + run.size(120, 8, 8), TimeUnit.MINUTES);
         } catch (ExecutionException | TimeoutException e) {
             Progress.fail(area, e);
             thread.interrupt();
@@ -134,6 +136,7 @@ final class Main {
             case "scheduler" -> new SchedulerBench(run).run();
             case "pods" -> PodsBench.run(run);
             case "growth" -> new GrowthBench(run).run();
+            case "churn" -> new ChurnBench(run).run();
             case "definitions" -> new DefinitionsBench(run).run();
             case "streams" -> StreamsBench.run(run);
             case "testing" -> new JavaTestsBench(run).run();

@@ -2,7 +2,9 @@ package io.jarnetes.bench.controlplane;
 
 import io.jarnetes.base.FreePorts;
 import io.jarnetes.bench.apiserver.ApiCrowd;
+import io.jarnetes.bench.apiserver.ApiSession;
 import io.jarnetes.bench.measure.Folders;
+import io.jarnetes.bench.measure.HeapHistogram;
 import io.jarnetes.bench.measure.Proc;
 import io.jarnetes.bench.measure.Processes;
 import io.jarnetes.bench.measure.Run;
@@ -30,7 +32,11 @@ final class RenewableCluster extends Cluster {
     }
 
     RenewableCluster(Run run, int nodes) throws IOException {
-        super(run, Files.createTempDirectory(run.work(), "cluster"), 1, nodes);
+        this(run, 1, nodes);
+    }
+
+    RenewableCluster(Run run, int members, int nodes) throws IOException {
+        super(run, Files.createTempDirectory(run.work(), "cluster"), members, nodes);
     }
 
     /** Starts an empty control plane, instead of the running one if there is one. */
@@ -75,9 +81,17 @@ final class RenewableCluster extends Cluster {
         return new ApiCrowd(run.loops(), folder.resolve("data/pki"), port);
     }
 
-    double liveHeapKib() throws IOException, InterruptedException {
+    ApiSession session() throws IOException, InterruptedException {
+        return new ApiSession(run.loops(), folder.resolve("data/pki"), port);
+    }
+
+    HeapHistogram liveHeap() throws IOException, InterruptedException {
         quietCpuMicros();
-        return Processes.liveHeapMib(lastPid()) * 1024;
+        return HeapHistogram.of(lastPid());
+    }
+
+    double liveHeapKib() throws IOException, InterruptedException {
+        return liveHeap().mib() * 1024;
     }
 
     /** The CPU time of the work and of what it leaves to do, without the compilers' time. */

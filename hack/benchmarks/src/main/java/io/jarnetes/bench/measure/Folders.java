@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Copies, deletes and caches data directories. */
@@ -40,6 +41,22 @@ public final class Folders {
             }
         }
         return to;
+    }
+
+    /** The size of the chosen files in a folder that is in use, and in its subfolders. */
+    public static double mib(Path folder, Predicate<Path> chosen) throws IOException {
+        double bytes = 0;
+        try (Stream<Path> all = Files.list(folder)) {
+            for (Path path : all.toList()) {
+                if (Files.isDirectory(path)) {
+                    bytes += mib(path, chosen) * (1 << 20);
+                } else if (chosen.test(path)) {
+                    // Unlike Files.size, this is 0 for a file that has just been deleted.
+                    bytes += path.toFile().length();
+                }
+            }
+        }
+        return bytes / (1 << 20);
     }
 
     /** Deletes a folder and everything in it, if it exists. */

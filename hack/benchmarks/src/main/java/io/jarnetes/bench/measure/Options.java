@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The command line of hack/bench. */
@@ -32,8 +33,11 @@ public final class Options {
               --pods N, --large N  for scheduler: the Pods on 100 nodes, and on 1,000
               --definitions N      for definitions: the number of CRDs; the limits are for 1,000
               --objects N          for apiserver: the length of the lists; leaves RESULTS.md unchanged
+              --minutes N          for churn: its length; the limits are for the default of 60
+              --rate N             for churn: the rounds in a minute
 
-            With flags but no area, all areas are measured. The variable RESULTS names another file.
+            With flags but no area, all areas except churn are measured. The variable RESULTS names
+            another file.
 
             areas:\
             """;
@@ -52,14 +56,14 @@ public final class Options {
             String word = words.next();
             switch (word) {
                 case "--check", "--short", "--smoke", "--prepare" -> switches.add(word);
-                case "--runs", "--objects", "--pods", "--large", "--definitions" ->
+                case "--runs", "--objects", "--pods", "--large", "--definitions", "--minutes", "--rate" ->
                         numbers.put(word, parseNumber(word, value(word, words)));
                 case "--peer" -> peer = executable(value(word, words));
                 default -> names.add(word);
             }
         }
         sections =
-                names.isEmpty() && !switches.isEmpty() ? List.of(Section.values()) : choose(names);
+                names.isEmpty() && !switches.isEmpty() ? Stream.of(Section.values()).filter(Section::byDefault).toList() : choose(names);
     }
 
     private static List<Section> choose(List<String> names) {

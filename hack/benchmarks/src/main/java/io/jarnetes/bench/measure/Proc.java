@@ -56,6 +56,17 @@ public final class Proc {
                 / 1024.0;
     }
 
+    /**
+     * The number of a process's threads or descriptors.
+     *
+     * @param folder {@code task} or {@code fd}
+     */
+    public static long count(long pid, String folder) throws IOException {
+        try (Stream<Path> entries = Files.list(Path.of("/proc", Long.toString(pid), folder))) {
+            return entries.count();
+        }
+    }
+
     /** The processors, the memory, the JDK and the kernel. */
     public static String machine() throws IOException {
         return "%d processors (%s), %.0f GiB of memory, JDK %s, Linux %s"

@@ -3,7 +3,6 @@ package io.jarnetes.bench.measure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -44,10 +43,6 @@ public final class Processes {
 
     /** What survives a full collection in a JVM. */
     public static double liveHeapMib(long pid) throws IOException, InterruptedException {
-        String jcmd = Path.of(Programs.JAVA).resolveSibling("jcmd").toString();
-        String histogram =
-                Processes.output(List.of(jcmd, String.valueOf(pid), "GC.class_histogram"));
-        // The last number is the sum of all bytes.
-        return Double.parseDouble(histogram.substring(histogram.lastIndexOf(' ') + 1)) / (1 << 20);
+        return HeapHistogram.of(pid).mib();
     }
 }

@@ -28,7 +28,8 @@ public enum Section {
     STORES("storage", "process", "Storage: without a server"),
     LARGE("storage", "large", "Storage: a large database"),
     RANGES("storage", "ranges", "Storage: ranges"),
-    MAINTENANCE("storage", "shade", "Storage: compaction and defragmentation");
+    MAINTENANCE("storage", "shade", "Storage: compaction and defragmentation"),
+    CHURN("churn", "", "A cluster under churn");
 
     private final String area;
     private final String part;
@@ -51,6 +52,11 @@ public enum Section {
 
     public String heading() {
         return heading;
+    }
+
+    /** Whether a run of all areas has it. Churn would add an hour. */
+    public boolean byDefault() {
+        return this != CHURN;
     }
 
     /** The command that measures only this section. */

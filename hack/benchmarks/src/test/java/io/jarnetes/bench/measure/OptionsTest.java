@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.bench.report.Section;
+import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +18,7 @@ class OptionsTest {
     @Test
     void areasAndPartsChooseSections() {
         assertThat(parse("--check --peer " + Programs.JAVA).sections())
-                .containsExactly(Section.values());
+                .containsExactlyElementsOf(EnumSet.complementOf(EnumSet.of(Section.CHURN)));
         assertThat(parse("cluster fail --check one").sections())
                 .containsExactly(Section.WRITES, Section.FAILOVER);
         assertThat(parse("apiserver --objects 100").sections()).hasSize(3);
