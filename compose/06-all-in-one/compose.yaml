@@ -4,6 +4,9 @@
 x-jarnetes: &jarnetes
   image: jarnetes
   pull_policy: never
+  logging:
+    driver: json-file
+    options: {max-size: 20m, max-file: "2"}
 
 services:
   jarnetes:

@@ -9,12 +9,16 @@ networks:
 x-jarnetes: &jarnetes
   image: jarnetes
   pull_policy: never
+  logging: &logging
+    driver: json-file
+    options: {max-size: 20m, max-file: "2"}
   networks: [etcd]
 
 services:
   prometheus:
     image: prom/prometheus:v2.54.1
     container_name: prometheus
+    logging: *logging
     # The image's own user can't read the administrator's key, which the API server wants to see.
     user: root
     networks: [etcd]
@@ -27,6 +31,7 @@ services:
   grafana:
     image: grafana/grafana:9.1.7
     container_name: grafana
+    logging: *logging
     networks: [etcd]
     environment:
       GF_AUTH_ANONYMOUS_ENABLED: "true"

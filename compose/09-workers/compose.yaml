@@ -3,6 +3,9 @@
 x-jarnetes: &jarnetes
   image: jarnetes
   pull_policy: never
+  logging: &logging
+    driver: json-file
+    options: {max-size: 20m, max-file: "2"}
 
 x-worker-image: &worker-image
   image: jarnetes-worker
@@ -13,9 +16,7 @@ x-worker-image: &worker-image
     POD_PROXY: "false"
   # `docker compose logs worker-1` shows what would otherwise fill the screen.
   attach: false
-  logging:
-    driver: json-file
-    options: {max-size: 20m, max-file: "2"}
+  logging: *logging
 
 # A worker starts containers itself, so it has nearly all rights of the host's root.
 x-worker: &worker

@@ -3,6 +3,9 @@
 x-jarnetes: &jarnetes
   image: jarnetes
   pull_policy: never
+  logging: &logging
+    driver: json-file
+    options: {max-size: 20m, max-file: "2"}
 
 # A node starts containers itself, so it has nearly all rights of the host's root.
 x-node: &node
@@ -12,9 +15,7 @@ x-node: &node
   environment:
     OFFLINE: ${OFFLINE:-false}
   attach: false
-  logging:
-    driver: json-file
-    options: {max-size: 20m, max-file: "2"}
+  logging: *logging
   cap_add: [ALL]
   cap_drop: [SYS_RESOURCE]
   security_opt: [apparmor=unconfined, label=disable, seccomp=unconfined, systempaths=unconfined]

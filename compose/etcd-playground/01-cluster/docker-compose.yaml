@@ -11,6 +11,9 @@ networks:
 x-jarnetes: &jarnetes
   image: jarnetes
   pull_policy: never
+  logging:
+    driver: json-file
+    options: {max-size: 20m, max-file: "2"}
   networks: [etcd]
 
 x-member: &member

@@ -3,6 +3,9 @@
 x-jarnetes: &jarnetes
   image: jarnetes
   pull_policy: never
+  logging:
+    driver: json-file
+    options: {max-size: 20m, max-file: "2"}
   networks: [etcd]
 
 x-component: &component

@@ -3,15 +3,14 @@ package io.jarnetes.launcher.commands;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.directory.Logs;
 import io.jarnetes.launcher.text.Suggestion;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 
 /** {@code jarnetes logs}: prints the components' logs, whether they are running or not. */
 public final class LogsCommand extends OwnCommand {
@@ -25,7 +24,6 @@ public final class LogsCommand extends OwnCommand {
             workers of `up --workers`.
             """;
 
-    private static final String SUFFIX = ".log";
     private static final long LOOK_NANOS = 100_000_000;
 
     private final Flag<String> dataDir = flags.dataDir("The directory given to `up`.");
@@ -59,12 +57,12 @@ public final class LogsCommand extends OwnCommand {
 
     @Override
     protected int run(Invocation invocation, List<String> words) throws IOException {
-        Path logs = DataDirectory.logs(OwnFlags.directory(dataDir));
+        Logs logs = new Logs(DataDirectory.logs(OwnFlags.directory(dataDir)));
         List<String> names = chosen(logs, words);
         List<LogFile> files = new ArrayList<>();
         try {
             for (String name : names) {
-                Path file = logs.resolve(name + SUFFIX);
+                Path file = logs.file(name);
                 files.add(LogFile.open(file, names.size() == 1 ? "" : name + " | ", tail.get()));
             }
             boolean printed = true;
@@ -90,7 +88,7 @@ public final class LogsCommand extends OwnCommand {
     }
 
     /** The components that the arguments name; all of them without arguments. */
-    private static List<String> chosen(Path logs, List<String> words) throws IOException {
+    private static List<String> chosen(Logs logs, List<String> words) throws IOException {
         List<String> known = components(logs);
         if (words.isEmpty()) {
             return known;
@@ -121,22 +119,12 @@ public final class LogsCommand extends OwnCommand {
         return java.util.regex.Pattern.quote(word) + "-[0-9]+";
     }
 
-    private static List<String> components(Path logs) throws IOException {
-        List<String> names = List.of();
-        if (!Files.notExists(logs)) {
-            try (Stream<Path> files = Files.list(logs)) {
-                names =
-                        files.map(file -> String.valueOf(file.getFileName()))
-                                .filter(name -> name.endsWith(SUFFIX))
-                                .map(name -> name.substring(0, name.length() - SUFFIX.length()))
-                                .sorted()
-                                .toList();
-            }
-        }
+    private static List<String> components(Logs logs) throws IOException {
+        List<String> names = logs.components();
         if (names.isEmpty()) {
             throw new UserException(
                     "no logs in %s; --data-dir names the directory that was given to `up`"
-                            .formatted(logs));
+                            .formatted(logs.folder()));
         }
         return names;
     }

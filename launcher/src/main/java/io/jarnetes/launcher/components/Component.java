@@ -3,15 +3,13 @@ package io.jarnetes.launcher.components;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
+import io.jarnetes.launcher.directory.Logs;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -22,16 +20,14 @@ import java.util.concurrent.TimeoutException;
 public final class Component {
 
     private final CommandLines.Line line;
-    private final Path logs;
-    private final Path log;
+    private final Logs logs;
     private final CompletableFuture<Void> stop = new CompletableFuture<>();
     private final CompletableFuture<Integer> ended = new CompletableFuture<>();
     private volatile String lastError = "";
 
     private Component(CommandLines.Line line, Path logs) {
         this.line = line;
-        this.logs = logs;
-        this.log = logs.resolve(line.component() + ".log");
+        this.logs = new Logs(logs);
     }
 
     /** Starts a program, which logs to {@code <component>.log} in {@code logs}. */
@@ -71,11 +67,7 @@ public final class Component {
 
     private LastErrorStream openLog() {
         try {
-            Files.createDirectories(logs);
-            return new LastErrorStream(
-                    new BufferedOutputStream(
-                            Files.newOutputStream(
-                                    log, StandardOpenOption.CREATE, StandardOpenOption.APPEND)));
+            return new LastErrorStream(logs.open(name()));
         } catch (IOException e) {
             throw new UserException("a log can't be written: " + Sentence.of(e), e);
         }
@@ -102,7 +94,7 @@ public final class Component {
     public String exitMessage() {
         String status =
                 ended.isCompletedExceptionally() ? "" : " (exit status " + ended.getNow(0) + ")";
-        return "%s ended%s: %s; its log is %s".formatted(name(), status, reason(), log);
+        return "%s ended%s: %s; its log is %s".formatted(name(), status, reason(), logs.file(name()));
     }
 
     /** Asks the component to stop. */

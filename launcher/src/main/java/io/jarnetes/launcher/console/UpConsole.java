@@ -12,6 +12,7 @@ import io.jarnetes.launcher.commands.OwnFlags;
 import io.jarnetes.launcher.components.Components;
 import io.jarnetes.launcher.components.EtcdMembers;
 import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.directory.Logs;
 import io.jarnetes.launcher.directory.PrivateFile;
 import io.jarnetes.launcher.faults.FaultPort;
 import io.jarnetes.launcher.faults.MemberFaults;
@@ -25,7 +26,6 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -81,13 +81,8 @@ public final class UpConsole {
     }
 
     private Log openLog(Path dir) throws IOException {
-        Path file = DataDirectory.logs(dir).resolve("console.log");
-        PrintStream out =
-                new PrintStream(
-                        Files.newOutputStream(
-                                file, StandardOpenOption.CREATE, StandardOpenOption.APPEND),
-                        true,
-                        StandardCharsets.UTF_8);
+        Logs logs = new Logs(DataDirectory.logs(dir));
+        PrintStream out = new PrintStream(logs.open("console"), true, StandardCharsets.UTF_8);
         opened.push(out);
         return new KlogLog(out, false, 0, "console.go:1");
     }

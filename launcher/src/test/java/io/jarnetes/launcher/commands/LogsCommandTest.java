@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.base.Invocation;
+import io.jarnetes.base.log.RotatedFile;
 import io.jarnetes.launcher.Commands;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -11,6 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +50,41 @@ class LogsCommandTest {
         assertThat(logs("etcd-1", "--tail=3")).isEqualTo("a1\na2\na3\n");
         assertThat(logs("etcd-1", "--tail=9")).isEqualTo("a1\na2\na3\n");
         assertThat(logs()).startsWith("etcd-1 | a1\n").endsWith("kube-apiserver | k2\n");
+    }
+
+    @Test
+    void rotatedFilesBelongToTheirComponent() throws Exception {
+        Files.writeString(dir.resolve("logs/etcd-2-2026-01-02T15-04-05.000.log"), "old\n");
+        Files.writeString(dir.resolve("logs/etcd-2-2026-01-03T15-04-05.000.log"), "newer\na");
+        assertThat(logs("etcd-2")).isEqualTo("old\nnewer\nab1\n");
+        assertThat(logs("etcd-2", "--tail=2")).isEqualTo("newer\nab1\n");
+        assertThat(logs("etcd-2", "--tail=" + Integer.MAX_VALUE)).startsWith("old\n");
+        assertThatThrownBy(() -> logs("x"))
+                .hasMessageEndingWith("there are etcd-1, etcd-2, kube-apiserver");
+    }
+
+    @Test
+    void followingLosesAndRepeatsNothingWhenTheLogRotates() throws Exception {
+        Path log = dir.resolve("logs/etcd-2.log");
+        RotatedFile.Limits limits = new RotatedFile.Limits(6, 0, Duration.ZERO, false);
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(text, true, StandardCharsets.UTF_8);
+        StringBuilder written = new StringBuilder("b1\n");
+        try (RotatedFile writer = new RotatedFile(log, limits, Clock.systemUTC());
+                LogFile reader = LogFile.open(log, "", 0)) {
+            // The reader looks after no rotation, after one, and after several.
+            for (int lines : List.of(1, 1, 2, 7, 1)) {
+                for (int i = 0; i < lines; i++) {
+                    String line = "%02d\n".formatted(written.length());
+                    writer.write(line.getBytes(StandardCharsets.UTF_8));
+                    written.append(line);
+                }
+                for (boolean more = true; more; ) {
+                    more = reader.print(out);
+                }
+                assertThat(text.toString(StandardCharsets.UTF_8)).isEqualTo(written.toString());
+            }
+        }
     }
 
     @Test

@@ -145,6 +145,11 @@ final class Backups implements AutoCloseable {
         }
     }
 
+    /** The oldest first. */
+    List<Path> plainFiles() {
+        return newestFirst().reversed().stream().map(this::plain).filter(Files::exists).toList();
+    }
+
     /** A backup counts once, even if a crash has left it beside a part of its compressed form. */
     private List<Instant> newestFirst() {
         try (Stream<Path> files = Files.list(folder)) {

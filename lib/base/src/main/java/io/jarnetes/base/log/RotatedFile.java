@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,14 @@ public final class RotatedFile extends OutputStream {
         this.backups = new Backups(this.path, limits, clock);
         this.out = open(this.path);
         backups.tidy();
+    }
+
+    /** The uncompressed files that a log has been renamed to, the oldest first. */
+    public static List<Path> backupsOf(Path log) {
+        Limits none = new Limits(0, 0, Duration.ZERO, false);
+        try (Backups backups = new Backups(log.toAbsolutePath(), none, Clock.systemUTC())) {
+            return backups.plainFiles();
+        }
     }
 
     /**
