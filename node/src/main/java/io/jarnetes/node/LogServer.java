@@ -92,7 +92,7 @@ final class LogServer implements AutoCloseable {
     }
 
     private void handle(WebRequest request, ResponseWriter response) {
-        X509Certificate user = request.certificate();
+        X509Certificate user = request.certificates().stream().findFirst().orElse(null);
         Matcher path = PATH.matcher(request.path());
         if (!request.method().equals("GET") || !path.matches()) {
             refuse(response, 501, "simulated nodes run no containers, and serve only logs");

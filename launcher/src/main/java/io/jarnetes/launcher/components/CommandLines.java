@@ -206,6 +206,7 @@ public final class CommandLines {
                 "--kubeconfig=" + file("kube-controller-manager.kubeconfig"),
                 "--bind-address=127.0.0.1",
                 "--secure-port=" + ports.controllerManager(),
+                "--client-ca-file=" + file("ca.crt"),
                 "--use-service-account-credentials=true",
                 "--service-account-private-key-file=" + file("service-accounts.key"),
                 "--root-ca-file=" + file("ca.crt"),
@@ -223,6 +224,7 @@ public final class CommandLines {
                 "--kubeconfig=" + file("kube-scheduler.kubeconfig"),
                 "--bind-address=127.0.0.1",
                 "--secure-port=" + ports.scheduler(),
+                "--client-ca-file=" + file("ca.crt"),
                 IDENTITY + "=" + identity,
                 "--v=" + options.verbosity());
     }

@@ -28,26 +28,40 @@ public final class TestCertificate {
     private TestCertificate() {}
 
     public static Tls.Identity identity(List<String> hosts) {
-        KeyStore.PrivateKeyEntry made = entry(hosts);
+        return identity(entry(hosts));
+    }
+
+    /**
+     * @param subject such as {@code CN=ann,O=admins}
+     */
+    public static Tls.Identity client(String subject) {
+        return identity(entry(subject, List.of("client")));
+    }
+
+    private static Tls.Identity identity(KeyStore.PrivateKeyEntry made) {
         return new Tls.Identity(
                 List.of((X509Certificate) made.getCertificate()), made.getPrivateKey());
     }
 
     public static KeyStore.PrivateKeyEntry entry(List<String> hosts) {
+        return entry("CN=" + hosts.getFirst(), hosts);
+    }
+
+    private static KeyStore.PrivateKeyEntry entry(String subject, List<String> hosts) {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(256);
             KeyPair keys = generator.generateKeyPair();
             return new KeyStore.PrivateKeyEntry(
-                    keys.getPrivate(), new X509Certificate[] {sign(keys, hosts)});
+                    keys.getPrivate(), new X509Certificate[] {sign(keys, subject, hosts)});
         } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
             throw new AssertionError(e);
         }
     }
 
-    private static X509Certificate sign(KeyPair keys, List<String> hosts)
+    private static X509Certificate sign(KeyPair keys, String subject, List<String> hosts)
             throws GeneralSecurityException, IOException, OperatorCreationException {
-        X500Name name = new X500Name("CN=" + hosts.getFirst());
+        X500Name name = new X500Name(subject);
         GeneralNames names =
                 new GeneralNames(
                         hosts.stream().map(TestCertificate::altName).toArray(GeneralName[]::new));

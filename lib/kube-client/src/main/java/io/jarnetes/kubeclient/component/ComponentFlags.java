@@ -97,7 +97,6 @@ public final class ComponentFlags {
 
     private void withoutEffect() {
         ignoreStrings(
-                "client-ca-file",
                 "requestheader-client-ca-file",
                 "cert-dir",
                 "tls-curve-preferences",
@@ -123,7 +122,6 @@ public final class ComponentFlags {
                 "log-text-info-buffer-size",
                 "vmodule");
         ignoreBooleans(
-                "authentication-skip-lookup",
                 "authentication-tolerate-lookup-failure",
                 "contention-profiling",
                 "profiling",

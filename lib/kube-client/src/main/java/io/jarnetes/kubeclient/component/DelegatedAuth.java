@@ -1,6 +1,9 @@
 package io.jarnetes.kubeclient.component;
 
 import io.jarnetes.base.TimedCache;
+import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
+import io.jarnetes.base.tls.CertificateUser;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubemodel.Json;
@@ -13,14 +16,21 @@ import io.jarnetes.text.Digests;
 import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Asks the apiserver whose bearer token this is, and whether that user may read a path. */
+/** Finds out whose certificate or token a request has, and whether that user may read its path. */
 final class DelegatedAuth implements AutoCloseable {
     private static final String BEARER = "Bearer ";
 
@@ -31,6 +41,9 @@ final class DelegatedAuth implements AutoCloseable {
     record Verdict(int code, String body) {}
 
     private final List<ApiClient> opened = new ArrayList<>();
+    private final Delegation settings;
+    private final Supplier<Optional<X509TrustManager>> authorities;
+    private final Log log;
     private final ApiClient authentication;
     private final ApiClient authorization;
 
@@ -38,10 +51,14 @@ final class DelegatedAuth implements AutoCloseable {
     private final TimedCache<String, JsonNode> tokens;
     private final TimedCache<String, Boolean> decisions;
 
-    DelegatedAuth(Delegation settings, ApiClient usual) throws IOException {
+    DelegatedAuth(Delegation settings, ApiClient usual, Metrics metrics, Log log)
+            throws IOException {
+        this.settings = settings;
+        this.log = log;
         try {
-            authentication = client(settings.authentication(), usual);
-            authorization = client(settings.authorization(), usual);
+            authentication = client(settings.authentication(), usual, metrics);
+            authorization = client(settings.authorization(), usual, metrics);
+            authorities = ClientAuthorities.of(settings, authentication, log);
         } catch (IOException e) {
             close();
             throw e;
@@ -53,24 +70,27 @@ final class DelegatedAuth implements AutoCloseable {
                         System::nanoTime);
     }
 
-    private ApiClient client(@Nullable KubeConfig config, ApiClient usual) throws IOException {
+    private ApiClient client(@Nullable KubeConfig config, ApiClient usual, Metrics metrics)
+            throws IOException {
         if (config == null) {
             // Strangers must not use up the turns of the component's own requests.
             return usual.withOwnLimit();
         }
-        opened.add(ApiClient.connect(config, "delegated-auth"));
+        opened.add(ApiClient.connect(config, "delegated-auth", metrics));
         return opened.getLast();
     }
 
     Verdict check(WebRequest request) {
         String path = request.path();
         String verb = request.method().toLowerCase(Locale.ROOT);
+        JsonNode user = user(request);
+        if (user.isEmpty()) {
+            return status(401, "Unauthorized", "Unauthorized");
+        }
+        // Administrators get in even while the API server is down.
+        boolean master = Trees.texts(user, "groups").contains("system:masters");
         try {
-            JsonNode user = user(request.header("Authorization"));
-            if (user.isEmpty()) {
-                return status(401, "Unauthorized", "Unauthorized");
-            }
-            if (allowed(user, verb, path)) {
+            if (master || settings.isOpen(path) || allowed(user, verb, path)) {
                 return new Verdict(200, "");
             }
             return status(
@@ -86,13 +106,62 @@ final class DelegatedAuth implements AutoCloseable {
         }
     }
 
-    /** A UserInfo of the API; empty for an invalid token. */
-    private JsonNode user(String header) {
-        if (!HeaderRules.hasPrefix(header, BEARER)) {
-            return Json.of(
-                    "username", "system:anonymous", "groups", List.of("system:unauthenticated"));
+    /**
+     * A UserInfo of the API, from the first credentials that are valid. It is empty if there are
+     * only invalid ones.
+     */
+    private JsonNode user(WebRequest request) {
+        JsonNode otherwise =
+                Json.of(
+                        "username",
+                        "system:anonymous",
+                        "groups",
+                        List.of("system:unauthenticated"));
+        try {
+            CertificateUser owner = ownerOf(request.certificates());
+            if (owner != null && !owner.name().isEmpty()) {
+                return userInfo(owner);
+            }
+        } catch (CertificateException e) {
+            log.error("Unable to authenticate the request", "err", e.getMessage());
+            otherwise = Trees.object();
         }
-        String token = header.substring(BEARER.length()).strip();
+        String header = request.header("Authorization");
+        try {
+            return HeaderRules.hasPrefix(header, BEARER)
+                    ? bearer(header.substring(BEARER.length()).strip())
+                    : otherwise;
+        } catch (ApiException e) {
+            log.error("Unable to authenticate the request", "err", e.getMessage());
+            return Trees.object();
+        }
+    }
+
+    /** Null without a certificate, or without CAs to verify it. */
+    private @Nullable CertificateUser ownerOf(List<X509Certificate> chain)
+            throws CertificateException {
+        X509TrustManager trust = chain.isEmpty() ? null : authorities.get().orElse(null);
+        if (trust == null) {
+            return null;
+        }
+        trust.checkClientTrusted(chain.toArray(X509Certificate[]::new), "UNKNOWN");
+        return CertificateUser.of(chain.getFirst());
+    }
+
+    private static JsonNode userInfo(CertificateUser owner) {
+        Set<String> groups = new LinkedHashSet<>(owner.groups());
+        if (!owner.name().equals("system:anonymous")
+                && !groups.contains("system:unauthenticated")) {
+            groups.add("system:authenticated");
+        }
+        ObjectNode user = Json.of("username", owner.name(), "groups", List.copyOf(groups));
+        Trees.putUnlessEmpty(user, "uid", owner.uid());
+        ObjectNode extra = user.putObject("extra");
+        owner.extra().forEach((key, values) -> values.forEach(extra.withArray(key)::add));
+        return user;
+    }
+
+    private JsonNode bearer(String token) {
         return tokens.get(
                 Digests.sha256Hex(token),
                 ApiException.class,

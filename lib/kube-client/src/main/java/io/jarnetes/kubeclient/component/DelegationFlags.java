@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class DelegationFlags {
     private final Flag<String> authentication;
     private final Flag<String> authorization;
+    private final Flag<String> clientCa;
+    private final Flag<Boolean> skipLookup;
     private final Flag<List<String>> openPaths;
     private final Flag<Duration> tokenTtl;
     private final Flag<Duration> allowedTtl;
@@ -32,6 +34,16 @@ final class DelegationFlags {
                         "authorization-kubeconfig",
                         "",
                         "Kubeconfig for reviewing clients' access; by default --kubeconfig");
+        clientCa =
+                flags.string(
+                        "client-ca-file",
+                        "",
+                        "CAs of client certificates; by default those that the API server publishes");
+        skipLookup =
+                flags.bool(
+                        "authentication-skip-lookup",
+                        false,
+                        "Don't ask the API server for the CAs of client certificates");
         openPaths =
                 flags.strings(
                         "authorization-always-allow-paths",
@@ -55,7 +67,15 @@ final class DelegationFlags {
     }
 
     List<Flag<?>> all() {
-        return List.of(authentication, authorization, openPaths, tokenTtl, allowedTtl, deniedTtl);
+        return List.of(
+                authentication,
+                authorization,
+                clientCa,
+                skipLookup,
+                openPaths,
+                tokenTtl,
+                allowedTtl,
+                deniedTtl);
     }
 
     Delegation delegation(Log log) throws IOException {
@@ -68,6 +88,8 @@ final class DelegationFlags {
         return new Delegation(
                 load(authentication, log),
                 load(authorization, log),
+                clientCa.get().isEmpty() ? null : Path.of(clientCa.get()),
+                !skipLookup.get(),
                 openPaths.get(),
                 tokenTtl.get(),
                 allowedTtl.get(),

@@ -20,8 +20,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Serves {@code /healthz}, {@code /livez} and {@code /readyz} to everybody, and {@code /metrics} to
- * users whom the apiserver allows to read it (TokenReview and SubjectAccessReview), as upstream
- * does on ports 10257 and 10259.
+ * users whom the apiserver allows to read it (SubjectAccessReview), as upstream does on ports 10257
+ * and 10259.
  */
 public final class ServingEndpoint implements AutoCloseable {
 
@@ -31,7 +31,6 @@ public final class ServingEndpoint implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final UrgentExecutor urgent = new UrgentExecutor("health-endpoint", threads);
     private final Metrics metrics;
-    private final Delegation delegation;
     private final DelegatedAuth auth;
     private final BooleanSupplier healthy;
 
@@ -44,8 +43,7 @@ public final class ServingEndpoint implements AutoCloseable {
             Log log)
             throws IOException {
         this.metrics = metrics;
-        this.delegation = config.delegation();
-        this.auth = new DelegatedAuth(delegation, client);
+        this.auth = new DelegatedAuth(config.delegation(), client, metrics, log);
         this.healthy = healthy;
         ProcessMetrics.register(metrics);
         KubernetesBuild.register(metrics);
@@ -92,8 +90,8 @@ public final class ServingEndpoint implements AutoCloseable {
 
     private void handle(WebRequest request, ResponseWriter response) {
         String path = request.path();
-        DelegatedAuth.Verdict verdict = delegation.isOpen(path) ? null : auth.check(request);
-        if (verdict != null && verdict.code() != 200) {
+        DelegatedAuth.Verdict verdict = auth.check(request);
+        if (verdict.code() != 200) {
             response.sendText(verdict.code(), "application/json", verdict.body());
         } else if (HEALTH.contains(path)) {
             health(response);

@@ -49,6 +49,7 @@ final class ServingTls {
     }
 
     private SslContext context(Tls.Identity identity) {
-        return Tls.server(identity, null, protocol, "http/1.1");
+        // Any client certificate is taken, and DelegatedAuth verifies it.
+        return Tls.server(identity, protocol, "http/1.1");
     }
 }

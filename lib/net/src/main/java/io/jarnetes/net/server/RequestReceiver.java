@@ -18,7 +18,9 @@ import io.netty.handler.ssl.SslHandler;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
@@ -132,7 +134,7 @@ final class RequestReceiver extends SimpleChannelInboundHandler<HttpObject> {
                         message.uri(),
                         message.headers().entries(),
                         body.toByteArray(),
-                        certificate(channel));
+                        certificates(channel));
         head = null;
         body = new ByteArrayOutputStream(0);
         ChannelResponse response = new ChannelResponse(channel, message, onSent);
@@ -141,14 +143,16 @@ final class RequestReceiver extends SimpleChannelInboundHandler<HttpObject> {
         executor.execute(() -> serve(chosen, request, response));
     }
 
-    private static @Nullable X509Certificate certificate(Channel channel) {
+    private static List<X509Certificate> certificates(Channel channel) {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         try {
             return tls == null
-                    ? null
-                    : (X509Certificate) tls.engine().getSession().getPeerCertificates()[0];
+                    ? List.of()
+                    : Stream.of(tls.engine().getSession().getPeerCertificates())
+                            .map(X509Certificate.class::cast)
+                            .toList();
         } catch (SSLPeerUnverifiedException _) {
-            return null;
+            return List.of();
         }
     }
 

@@ -5,25 +5,24 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A request that a server has received, with its whole body.
  *
  * @param target path and query, as they were sent
  * @param headers in the order in which they came, with a char for each byte
- * @param certificate the client's, as the server's TLS has accepted it; null for none
+ * @param certificates the client's chain, leaf first, as the server's TLS has accepted it
  */
 public record WebRequest(
         String method,
         String target,
         List<Map.Entry<String, String>> headers,
         byte[] body,
-        @Nullable X509Certificate certificate) {
+        List<X509Certificate> certificates) {
 
     public WebRequest(
             String method, String target, List<Map.Entry<String, String>> headers, byte[] body) {
-        this(method, target, headers, body, null);
+        this(method, target, headers, body, List.of());
     }
 
     /** Decoded, without the query. It may contain {@code ..}. */

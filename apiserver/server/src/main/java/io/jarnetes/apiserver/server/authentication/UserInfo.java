@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.authentication;
 
+import io.jarnetes.base.tls.CertificateUser;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +27,7 @@ public record UserInfo(
     public static final String APISERVER = "system:apiserver";
 
     /** The key in {@code extra} that tells which certificate or token was used. */
-    public static final String CREDENTIAL_ID = "authentication.kubernetes.io/credential-id";
+    public static final String CREDENTIAL_ID = CertificateUser.CREDENTIAL_ID;
 
     public static final String GROUP_MASTERS = "system:masters";
     public static final String GROUP_AUTHENTICATED = "system:authenticated";

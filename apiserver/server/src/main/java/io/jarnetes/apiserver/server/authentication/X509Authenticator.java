@@ -1,12 +1,9 @@
 package io.jarnetes.apiserver.server.authentication;
 
 import io.jarnetes.base.BargingLock;
-import io.jarnetes.base.tls.Subjects;
-import io.jarnetes.text.Digests;
-import java.security.cert.CertificateEncodingException;
+import io.jarnetes.base.tls.CertificateUser;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,27 +63,11 @@ public final class X509Authenticator implements Authenticator {
     }
 
     private static UserInfo user(X509Certificate leaf) throws AuthenticationException {
-        List<String> uids = Subjects.uids(leaf);
-        if (uids.size() > 1) {
-            throw new AuthenticationException(
-                    "expected 1 UID, but found multiple: [" + String.join(" ", uids) + "]");
-        }
-        if (uids.contains("")) {
-            throw new AuthenticationException("UID cannot be an empty string");
-        }
-        return new UserInfo(
-                Subjects.commonName(leaf),
-                uids.isEmpty() ? "" : uids.getFirst(),
-                Subjects.organizations(leaf),
-                Map.of(UserInfo.CREDENTIAL_ID, List.of("X509SHA256=" + fingerprint(leaf))));
-    }
-
-    private static String fingerprint(X509Certificate certificate) {
         try {
-            byte[] digest = Digests.sha256().digest(certificate.getEncoded());
-            return HexFormat.of().formatHex(digest);
-        } catch (CertificateEncodingException e) {
-            throw new IllegalStateException("can't encode a client certificate", e);
+            CertificateUser user = CertificateUser.of(leaf);
+            return new UserInfo(user.name(), user.uid(), user.groups(), user.extra());
+        } catch (CertificateException e) {
+            throw new AuthenticationException(String.valueOf(e.getMessage()), e);
         }
     }
 }
