@@ -42,6 +42,7 @@ public final class Scheduler implements AutoCloseable {
     private final Supervisor supervisor;
     private volatile boolean closed;
     private final Clock clock;
+    private final Metrics metrics = new Metrics();
     private final SchedulerMetrics attempts;
     private final ApiClient client;
     private final Informers informers;
@@ -61,7 +62,6 @@ public final class Scheduler implements AutoCloseable {
         this.clock = time.clock();
         this.log = log;
         this.supervisor = new Supervisor(log, this::fatal);
-        Metrics metrics = new Metrics();
         this.client = ApiClient.connect(config.kubeconfig(), USER_AGENT, metrics);
         this.informers = new Informers(client, log, supervisor);
         this.queue =
@@ -139,6 +139,10 @@ public final class Scheduler implements AutoCloseable {
 
     public Supervisor supervisor() {
         return supervisor;
+    }
+
+    Metrics metrics() {
+        return metrics;
     }
 
     private void fatal(Throwable failure) {

@@ -7,6 +7,7 @@ import io.jarnetes.kubeclient.FakeCluster;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.tests.support.Scrape;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -56,6 +57,10 @@ final class SchedulerWorld extends FakeCluster {
     public void settle() {
         super.settle();
         assertThat(scheduler.lost()).isNotDone();
+    }
+
+    Scrape metrics() {
+        return new Scrape(scheduler.metrics().text());
     }
 
     void node(String name, String cpu) {

@@ -27,7 +27,10 @@ final class LogFile implements AutoCloseable {
     private final byte[] prefix;
     private final ByteArrayOutputStream begun = new ByteArrayOutputStream();
 
-    /** The files that aren't printed to their end yet, the oldest first. They stay open when renamed. */
+    /**
+     * The files that aren't printed to their end yet, the oldest first. They stay open when
+     * renamed.
+     */
     private final Deque<Part> parts = new ArrayDeque<>();
 
     private List<Path> knownBackups = List.of();

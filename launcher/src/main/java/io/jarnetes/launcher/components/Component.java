@@ -94,7 +94,8 @@ public final class Component {
     public String exitMessage() {
         String status =
                 ended.isCompletedExceptionally() ? "" : " (exit status " + ended.getNow(0) + ")";
-        return "%s ended%s: %s; its log is %s".formatted(name(), status, reason(), logs.file(name()));
+        return "%s ended%s: %s; its log is %s"
+                .formatted(name(), status, reason(), logs.file(name()));
     }
 
     /** Asks the component to stop. */

@@ -2,7 +2,9 @@ package io.jarnetes.kubeclient;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.Scrape;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -14,6 +16,29 @@ class WorkQueueTest {
 
     private final AtomicLong nanos = new AtomicLong();
     private final WorkQueue<String> queue = new WorkQueue<>(nanos::get);
+
+    @Test
+    void metricsCountItemsAndTheirWaits() throws InterruptedException {
+        Metrics metrics = new Metrics();
+        queue.measure(metrics, "q");
+        queue.add("a");
+        queue.add("a");
+        queue.addAfter("b", Duration.ofSeconds(2));
+        assertThat(new Scrape(metrics.text()).sum("workqueue_depth", "name=q")).isEqualTo(1);
+        nanos.addAndGet(Duration.ofSeconds(5).toNanos());
+        assertThat(new Scrape(metrics.text()).sum("workqueue_depth", "name=q")).isEqualTo(2);
+        assertThat(queue.take()).isEqualTo("a");
+        assertThat(queue.take()).isEqualTo("b");
+        queue.add("a");
+
+        Scrape after = new Scrape(metrics.text());
+        assertThat(after.sum("workqueue_adds_total", "name=q")).isEqualTo(3);
+        assertThat(after.sum("workqueue_depth", "name=q")).isEqualTo(1);
+        // The delay of b is no wait.
+        assertThat(after.sum("workqueue_queue_duration_seconds_sum")).isEqualTo(5 + 3);
+        assertThat(after.sum("workqueue_queue_duration_seconds_bucket", "le=1")).isZero();
+        assertThat(after.sum("workqueue_queue_duration_seconds_bucket", "le=10")).isEqualTo(2);
+    }
 
     @Test
     void aWaitingItemIsQueuedOnlyOnce() throws InterruptedException {

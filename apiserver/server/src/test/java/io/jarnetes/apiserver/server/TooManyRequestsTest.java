@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.apiserver.server.webhook.LoopbackServer;
 import io.jarnetes.apiserver.server.webhook.LoopbackServer.Answer;
 import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.Scrape;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,6 +119,11 @@ class TooManyRequestsTest {
             assertThat(call(client, "admin", "GET", "/metrics", "").body())
                     .contains(
                             "apiserver_flowcontrol_rejected_requests_total{flow_schema=\"jail\",priority_level=\"jail\",reason=\"concurrency-limit\"} 1");
+            Scrape scrape = new Scrape(call(client, "admin", "GET", "/metrics", "").body());
+            assertThat(scrape.sum("apiserver_request_terminations_total", "code=429", "verb=GET"))
+                    .isEqualTo(1);
+            assertThat(scrape.sum("apiserver_request_total", "code=429")).isEqualTo(1);
+            assertThat(scrape.sum("rest_client_requests_total", "code=200")).isEqualTo(1);
         }
     }
 }

@@ -96,7 +96,8 @@ public final class ChurnBench {
     }
 
     /** Begins rounds at a steady pace in the first half of the period, and waits for their end. */
-    private void play(RenewableCluster cluster, long began) throws IOException, InterruptedException {
+    private void play(RenewableCluster cluster, long began)
+            throws IOException, InterruptedException {
         List<Future<?>> playing = new ArrayList<>();
         for (int i = 0; i < roundsPerPeriod; i++) {
             long due = began + periodNanos / 2 / roundsPerPeriod * i;
@@ -146,7 +147,14 @@ public final class ChurnBench {
     private void say(Reading now, double cpuPercent) {
         Progress.say(
                 "churn: %d rounds, heap %.1f MiB, %d threads, %d descriptors, disk %.1f MiB, WAL %.0f MiB, CPU %.0f%%"
-                        .formatted(rounds, now.heap.mib(), now.threads, now.descriptors, now.diskMib, now.walMib, cpuPercent));
+                        .formatted(
+                                rounds,
+                                now.heap.mib(),
+                                now.threads,
+                                now.descriptors,
+                                now.diskMib,
+                                now.walMib,
+                                cpuPercent));
     }
 
     /** Helps to find a leak: it adds at least one object for every round. */
@@ -156,6 +164,9 @@ public final class ChurnBench {
         HeapHistogram before = readings.get(periods - late - 1).heap;
         Progress.say(
                 "churn: classes that gained objects with each of the last %d rounds:\n%s"
-                        .formatted(least, String.join("\n", readings.getLast().heap.gainsSince(before, least))));
+                        .formatted(
+                                least,
+                                String.join(
+                                        "\n", readings.getLast().heap.gainsSince(before, least))));
     }
 }

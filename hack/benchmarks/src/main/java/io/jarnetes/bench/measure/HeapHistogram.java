@@ -32,7 +32,9 @@ public record HeapHistogram(Map<String, Long> objects, double mib) {
         return new HeapHistogram(objects, (double) bytes / (1 << 20));
     }
 
-    /** A line for each class that has gained at least this many objects, the greatest gain first. */
+    /**
+     * A line for each class that has gained at least this many objects, the greatest gain first.
+     */
     public List<String> gainsSince(HeapHistogram earlier, long least) {
         Map<String, Long> gains = new HashMap<>(objects);
         earlier.objects.forEach((name, count) -> gains.merge(name, -count, Long::sum));

@@ -56,14 +56,22 @@ public final class Options {
             String word = words.next();
             switch (word) {
                 case "--check", "--short", "--smoke", "--prepare" -> switches.add(word);
-                case "--runs", "--objects", "--pods", "--large", "--definitions", "--minutes", "--rate" ->
+                case "--runs",
+                        "--objects",
+                        "--pods",
+                        "--large",
+                        "--definitions",
+                        "--minutes",
+                        "--rate" ->
                         numbers.put(word, parseNumber(word, value(word, words)));
                 case "--peer" -> peer = executable(value(word, words));
                 default -> names.add(word);
             }
         }
         sections =
-                names.isEmpty() && !switches.isEmpty() ? Stream.of(Section.values()).filter(Section::byDefault).toList() : choose(names);
+                names.isEmpty() && !switches.isEmpty()
+                        ? Stream.of(Section.values()).filter(Section::byDefault).toList()
+                        : choose(names);
     }
 
     private static List<Section> choose(List<String> names) {

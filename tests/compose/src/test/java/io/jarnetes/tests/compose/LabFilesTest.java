@@ -2,6 +2,8 @@ package io.jarnetes.tests.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.yaml.Yaml;
+import io.jarnetes.base.yaml.YamlException;
 import io.jarnetes.tests.support.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Rules for the labs and the pages that can be checked without Docker. */
 class LabFilesTest {
@@ -64,6 +67,24 @@ class LabFilesTest {
                                 line.endsWith(":7380")
                                         ? "- 127.0.0.1:"
                                         : "- ${LAB_ADDRESS:-127.0.0.1}:"));
+    }
+
+    /** Docker's default log grows without end. Services that end at once need no bound. */
+    @Test
+    void theLogsOfServersHaveABound() throws IOException, YamlException {
+        List<String> bounded = new ArrayList<>();
+        for (Path file : composeFiles()) {
+            JsonNode services = Yaml.read(Files.readAllBytes(file)).tree().path("services");
+            services.forEachEntry((name, service) -> {
+                if (service.has("image") && service.has("container_name")) {
+                    assertThat(service.path("logging").path("options").has("max-size"))
+                            .as("%s in %s", name, file)
+                            .isTrue();
+                    bounded.add(name);
+                }
+            });
+        }
+        assertThat(bounded).contains("etcd-1", "kube-scheduler", "grafana", "jarnetes");
     }
 
     /** An interactive zsh takes {@code #} and the words after it for arguments. */

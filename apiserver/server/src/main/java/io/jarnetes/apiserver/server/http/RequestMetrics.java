@@ -38,7 +38,7 @@ public final class RequestMetrics {
             Set.of("log", "exec", "portforward", "attach", "proxy");
 
     /** After this many new kinds of request, the series of deleted resources are dropped. */
-    static final int SWEEP_AFTER = 200;
+    private static final int SWEEP_AFTER = 100;
 
     private final ServedResources resources;
     private final Family<Counter> requests;

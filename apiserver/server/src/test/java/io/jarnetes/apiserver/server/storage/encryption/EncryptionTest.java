@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.Scrape;
+import io.jarnetes.text.Digests;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -290,6 +294,38 @@ class EncryptionTest {
                 .hasMessage(
                         "error while parsing file: error decoding encryption provider configuration"
                                 + " file \"f\": it is not valid YAML");
+    }
+
+    @Test
+    void metricsNameTheFileInUseAndCountReloads(@TempDir Path dir) throws Exception {
+        String prefix = "apiserver_encryption_config_controller_";
+        String text =
+                "{apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration, resources:"
+                        + " [{resources: [secrets], providers: [{identity: {}}]}]}";
+        Path file = Files.writeString(dir.resolve("encryption.yaml"), text);
+        Metrics metrics = new Metrics();
+        try (Encryption encryption = Encryption.read(file)) {
+            encryption.measure(new ReloadMetrics(metrics, "a", () -> Instant.ofEpochSecond(77)));
+            encryption.check(Log.none());
+            assertThat(metrics.text()).contains(Digests.sha256Hex(text)).doesNotContain("status=");
+            for (String next : List.of(text + "\n", "nonsense", "nonsense")) {
+                Files.writeString(file, next);
+                encryption.check(Log.none());
+            }
+        }
+        Scrape scrape = new Scrape(metrics.text());
+        String server = "apiserver_id_hash=sha256:" + Digests.sha256Hex("a");
+        assertThat(scrape.sum(prefix + "automatic_reloads_total", server, "status=success"))
+                .isEqualTo(1);
+        assertThat(scrape.sum(prefix + "automatic_reloads_total", "status=failure")).isEqualTo(2);
+        assertThat(scrape.sum(prefix + "automatic_reload_last_timestamp_seconds", "status=success"))
+                .isEqualTo(77);
+        assertThat(scrape.sum(prefix + "last_config_info")).isEqualTo(1);
+        assertThat(
+                        scrape.sum(
+                                prefix + "last_config_info",
+                                "hash=sha256:" + Digests.sha256Hex(text + "\n")))
+                .isEqualTo(1);
     }
 
     @Test
