@@ -5,9 +5,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -37,9 +39,18 @@ final class EventCorrelator {
 
     private record Written(int count, @Nullable String name) {}
 
-    private record Similar(Set<String> messages, Instant last) {}
+    private record Similar(Set<String> messages, Instant last) {
+        boolean hasExpired(Instant now) {
+            return last.plus(SIMILAR_INTERVAL).isBefore(now);
+        }
+    }
 
-    private record Bucket(double tokens, Instant at) {}
+    private record Bucket(double tokens, Instant at) {
+        double tokensAt(Instant now) {
+            double seconds = Duration.between(at, now).toMillis() / 1000.0;
+            return Math.min(BURST, tokens + seconds * TOKENS_PER_SECOND);
+        }
+    }
 
     private final Clock clock;
     private final Map<String, Written> written = remembering();
@@ -66,6 +77,7 @@ final class EventCorrelator {
 
     synchronized Decision observe(
             String source, ObjectNode regarding, String type, String reason, String message) {
+        forgetExpired();
         String object = source + '\0' + identity(regarding);
         if (!token(object)) {
             return new Decision("", message, 0, null, true);
@@ -81,6 +93,20 @@ final class EventCorrelator {
                         before == null ? null : before.name());
         written.put(key, now);
         return new Decision(key, text, now.count(), now.name(), false);
+    }
+
+    /** Drops the least recently used entries, as far as they no longer change any decision. */
+    private void forgetExpired() {
+        Instant now = clock.instant();
+        dropWhile(similar, known -> known.hasExpired(now));
+        dropWhile(buckets, bucket -> bucket.tokensAt(now) >= BURST);
+    }
+
+    private static <V> void dropWhile(Map<String, V> entries, Predicate<V> expired) {
+        for (Iterator<V> all = entries.values().iterator();
+                all.hasNext() && expired.test(all.next()); ) {
+            all.remove();
+        }
     }
 
     /** Remembers the name under which an event was written. */
@@ -104,7 +130,7 @@ final class EventCorrelator {
     private boolean combined(String group, String message) {
         Instant now = clock.instant();
         Similar known = similar.get(group);
-        if (known == null || known.last().plus(SIMILAR_INTERVAL).isBefore(now)) {
+        if (known == null || known.hasExpired(now)) {
             known = new Similar(new HashSet<>(), now);
         }
         known.messages().add(message);
@@ -114,9 +140,7 @@ final class EventCorrelator {
 
     private boolean token(String object) {
         Instant now = clock.instant();
-        Bucket bucket = buckets.getOrDefault(object, new Bucket(BURST, now));
-        double seconds = Duration.between(bucket.at(), now).toMillis() / 1000.0;
-        double tokens = Math.min(BURST, bucket.tokens() + seconds * TOKENS_PER_SECOND);
+        double tokens = buckets.getOrDefault(object, new Bucket(BURST, now)).tokensAt(now);
         boolean granted = tokens >= 1;
         buckets.put(object, new Bucket(granted ? tokens - 1 : tokens, now));
         return granted;

@@ -7,8 +7,6 @@ import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.base.metrics.Metrics;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** How many objects there are of each resource, as far as is known. */
 @Singleton
@@ -16,7 +14,6 @@ final class ObjectCounts {
 
     private final Storage storage;
     private final Metrics metrics;
-    private final Map<String, Lister> listers = new ConcurrentHashMap<>();
 
     /**
      * @param registry has asked {@code storage} for every built-in resource
@@ -46,20 +43,7 @@ final class ObjectCounts {
         if (!asked.resourceRequest()) {
             return 0;
         }
-        Lister lister =
-                listers.computeIfAbsent(
-                        asked.apiGroup() + "/" + asked.resource(),
-                        key ->
-                                storage.resources().stream()
-                                        .filter(each ->
-                                                each.group().equals(asked.apiGroup())
-                                                        && each.name().equals(asked.resource()))
-                                        .findFirst()
-                                        .map(Storage.Resource::lister)
-                                        .orElse(null));
-        if (lister != null && lister.retired()) {
-            listers.values().remove(lister);
-        }
+        Lister lister = storage.lister(asked.apiGroup(), asked.resource());
         return lister == null ? 0 : lister.count();
     }
 }

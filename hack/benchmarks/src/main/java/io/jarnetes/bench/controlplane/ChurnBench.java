@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 public final class ChurnBench {
     private static final int MEMBERS = 3;
     private static final int NODES = 2;
-    private static final int ROUNDS_PER_MINUTE = 6;
+    private static final int ROUNDS_PER_MINUTE = 5;
     private static final int FEWEST_PERIODS = 6;
 
     /** etcd keeps five files of 64 MB that its snapshot covers, the current one, and a spare. */

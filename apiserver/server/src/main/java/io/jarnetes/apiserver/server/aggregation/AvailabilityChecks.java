@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -126,13 +127,21 @@ final class AvailabilityChecks implements AutoCloseable {
                     }
                 }
                 changes.drainPermits();
-                resources.keySet().retainAll(apis.get().keySet());
+                forgetDeleted();
                 apis.get().values().forEach(api -> check(api.name(), api.spec(), () -> find(api)));
             }
         } catch (InterruptedException e) {
             // Closed.
             return;
         }
+    }
+
+    private void forgetDeleted() {
+        Set<GroupVersion> present = apis.get().keySet();
+        resources.keySet().retainAll(present);
+        documents
+                .keySet()
+                .retainAll(present.stream().map(each -> each.path().substring(1)).toList());
     }
 
     private void check(String name, JsonNode spec, Supplier<Finding> finding) {

@@ -83,8 +83,8 @@ public final class PodIndex implements Informer.Sink {
 
     private void forget(String key, String node) {
         Set<String> keys = byNode.get(node);
-        if (keys != null) {
-            keys.remove(key);
+        if (keys != null && keys.remove(key) && keys.isEmpty()) {
+            byNode.remove(node);
         }
     }
 

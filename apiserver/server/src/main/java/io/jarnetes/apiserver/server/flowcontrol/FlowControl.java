@@ -15,6 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -126,6 +127,7 @@ public final class FlowControl {
                     }
                 });
         flows = List.copyOf(found);
+        metrics.retain(found.stream().map(Flow::metrics).collect(Collectors.toSet()));
         dispatch();
         changed.run();
     }

@@ -9,6 +9,7 @@ import io.jarnetes.base.metrics.Metrics.Histogram;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 
@@ -129,6 +130,20 @@ final class FlowMetrics {
     /** Returns the same series for the same names, however often they are configured. */
     Series series(String level, String schema) {
         return known.computeIfAbsent(List.of(level, schema), names -> new Series(level, schema));
+    }
+
+    /** Removes the series of all other pairs of level and schema. */
+    void retain(Set<Series> used) {
+        if (known.values().retainAll(used)) {
+            for (Family<?> family :
+                    List.of(dispatched, rejected, executing, seats, queued, waited, executed)) {
+                family.removeIf(label ->
+                        !known.containsKey(
+                                List.of(
+                                        label.apply("priority_level"),
+                                        label.apply("flow_schema"))));
+            }
+        }
     }
 
     /** The counters of one schema. Guarded by the lock. */

@@ -413,6 +413,11 @@ final class Cacher implements EtcdFeed.Sink {
         }
     }
 
+    /** See {@link EventHistory#forgetBefore}. */
+    void forgetBefore(long revision) {
+        lock.run(() -> history.forgetBefore(revision));
+    }
+
     private void publish(CacheEvent event) {
         history.add(event);
         watchers.concernedBy(event).forEach(watcher -> watcher.offer(event));

@@ -15,6 +15,9 @@ final class EventHistory {
     /** The most events that are kept. */
     static final int EVENTS = 4_096;
 
+    /** Upstream keeps at least this many, however old they are. */
+    static final int KEPT_WHEN_OLD = 100;
+
     private final ArrayDeque<CacheEvent> events = new ArrayDeque<>();
     private final EventBudget budget;
     private long floor;
@@ -39,10 +42,24 @@ final class EventHistory {
         events.add(event);
         count(event.plain().bytes());
         while (events.size() > EVENTS || budget.isExceededBy(bytes)) {
-            CacheEvent oldest = events.remove();
-            floor = oldest.revision();
-            count(-oldest.plain().bytes());
+            dropOldest();
         }
+    }
+
+    /**
+     * Drops events that etcd has compacted. Watches resume within seconds, so they would only make
+     * a quiet cluster grow for days, until every history is full.
+     */
+    void forgetBefore(long revision) {
+        while (events.size() > KEPT_WHEN_OLD && events.getFirst().revision() < revision) {
+            dropOldest();
+        }
+    }
+
+    private void dropOldest() {
+        CacheEvent oldest = events.remove();
+        floor = oldest.revision();
+        count(-oldest.plain().bytes());
     }
 
     private void count(long more) {

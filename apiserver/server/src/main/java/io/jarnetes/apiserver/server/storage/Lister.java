@@ -233,12 +233,15 @@ public final class Lister {
     }
 
     /**
-     * Drops snapshots of revisions that etcd has compacted: they can't be listed any more, and need
-     * no memory.
+     * Drops snapshots and events of revisions that etcd has compacted: they can't be listed any
+     * more, and need no memory.
      */
-    synchronized void forgetBefore(long revision) {
-        compacted = Math.max(compacted, revision);
-        snapshots.keySet().removeIf(each -> each < compacted);
+    void forgetBefore(long revision) {
+        synchronized (this) {
+            compacted = Math.max(compacted, revision);
+            snapshots.keySet().removeIf(each -> each < compacted);
+        }
+        cacher.forgetBefore(revision);
     }
 
     private synchronized @Nullable View kept(long revision) {

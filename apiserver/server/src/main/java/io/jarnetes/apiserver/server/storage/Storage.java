@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,7 @@ public final class Storage implements AutoCloseable {
     private boolean started;
     private volatile long startRevision;
     private final List<Resource> resources = new CopyOnWriteArrayList<>();
+    private final Map<String, Lister> listers = new ConcurrentHashMap<>();
     private final Supervisor supervisor;
     private final Log log;
 
@@ -212,6 +214,7 @@ public final class Storage implements AutoCloseable {
                         (keys, decoder) ->
                                 new Cacher(kv, feed, keys, decoder, budget, supervisor, log));
         resources.add(new Resource(group, resource, made.lister()));
+        listers.put(group + "/" + resource, made.lister());
         return made;
     }
 
@@ -222,6 +225,7 @@ public final class Storage implements AutoCloseable {
     public void release(ResourceStorage storage) {
         elsewhere.values().forEach(other -> other.release(storage));
         if (resources.removeIf(each -> each.lister() == storage.lister())) {
+            listers.values().remove(storage.lister());
             storage.cacher().retire();
             loader.prune();
             feed.detach(storage.prefix(), storage.cacher());
@@ -230,6 +234,12 @@ public final class Storage implements AutoCloseable {
 
     /** A resource for which {@link Storage#resource} was called. */
     public record Resource(String group, String name, Lister lister) {}
+
+    /** The lister of a resource; null if it isn't stored, or has been released. */
+    public @Nullable Lister lister(String group, String resource) {
+        String name = group + "/" + resource;
+        return elsewhere.getOrDefault(name, this).listers.get(name);
+    }
 
     /** All resources so far. */
     public List<Resource> resources() {

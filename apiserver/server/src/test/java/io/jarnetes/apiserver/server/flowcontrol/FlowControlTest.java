@@ -90,6 +90,17 @@ class FlowControlTest {
 
     /** The numbers are those in kube-apiserver's metrics for the same objects. */
     @Test
+    void aDeletedSchemaHasNoSeries() {
+        user("ann", 1, "");
+        user("bob", 1, "");
+        assertThat(metrics.text()).contains("flow_schema=\"ann\"");
+        control.schemas().remove("ann");
+        assertThat(metrics.text())
+                .contains("flow_schema=\"bob\"")
+                .doesNotContain("flow_schema=\"ann\"");
+    }
+
+    @Test
     void seatLimitsAreUpstreams() throws IOException {
         control = new FlowControl(600, Duration.ofMinutes(1), () -> {}, metrics);
         Map<String, ObjectNode> levels = new HashMap<>();

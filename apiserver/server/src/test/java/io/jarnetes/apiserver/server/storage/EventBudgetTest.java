@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.apiserver.server.storage.encryption.Encryption;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdKv;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import java.time.Duration;
@@ -50,6 +51,29 @@ class EventBudgetTest {
         assertThatThrownBy(() -> third.since(8, ALL)).hasMessage("too old resource version: 8 (9)");
         first.clear();
         assertThat(historyOfTen().since(7, ALL)).hasSize(3);
+    }
+
+    @Test
+    void compactedEventsAreDroppedExceptTheLastHundred() {
+        EventHistory history = new EventHistory(budget);
+        for (int revision = 1; revision <= 300; revision++) {
+            history.add(event(revision, new byte[2]));
+        }
+        history.forgetBefore(150);
+        assertThat(history.since(149, ALL)).hasSize(151);
+        assertThatThrownBy(() -> history.since(148, ALL)).hasMessageContaining("148 (149)");
+        history.forgetBefore(300);
+        assertThat(history.since(200, ALL)).hasSize(100);
+        assertThatThrownBy(() -> history.since(199, ALL)).hasMessageContaining("199 (200)");
+    }
+
+    @Test
+    void aReleasedResourceIsForgotten() {
+        try (TestStorage test = new TestStorage(new FakeEtcdKv(), Encryption.none())) {
+            assertThat(test.storage().lister("", "secrets")).isSameAs(test.secrets().lister());
+            test.storage().release(test.secrets());
+            assertThat(test.storage().lister("", "secrets")).isNull();
+        }
     }
 
     @Test

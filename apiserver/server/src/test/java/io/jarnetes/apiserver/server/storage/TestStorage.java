@@ -49,6 +49,10 @@ public final class TestStorage implements AutoCloseable {
         return Json.of("kind", "Secret", "apiVersion", "v1", "metadata", Json.of("name", name));
     }
 
+    Storage storage() {
+        return storage;
+    }
+
     public ResourceStorage secrets() {
         return secrets;
     }

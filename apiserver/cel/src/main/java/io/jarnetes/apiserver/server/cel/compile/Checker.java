@@ -23,6 +23,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Checks expressions that may use certain variables. */
 public final class Checker {
 
+    /** Expressions can combine functions in ever new ways. */
+    private static final int MAX_COMPILERS = 1_000;
+
     private static final CelOptions OPTIONS =
             CelOptions.current()
                     .enableHeterogeneousNumericComparisons(true)
@@ -104,6 +107,9 @@ public final class Checker {
      */
     public Checked check(String text) throws CompilationException {
         Vocabulary named = Vocabulary.of(text, functions);
+        if (compilers.size() > MAX_COMPILERS) {
+            compilers.clear();
+        }
         // Patches may have any fields, and their names come from the expression.
         CelCompiler compiler =
                 patches

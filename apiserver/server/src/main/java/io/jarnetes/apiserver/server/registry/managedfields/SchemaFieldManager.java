@@ -23,6 +23,9 @@ public final class SchemaFieldManager implements FieldManager {
     private static final GroupVersionKind DAEMON_SET =
             new GroupVersionKind("apps", "v1", "DaemonSet");
 
+    /** Custom kinds come and go, so they aren't all remembered. */
+    private static final int MAX_BLANKS = 1_000;
+
     private final ManagedKinds kinds;
     private final TreeCodec codec;
     private final Map<GroupVersionKind, ObjectNode> blanks = new ConcurrentHashMap<>();
@@ -128,6 +131,9 @@ public final class SchemaFieldManager implements FieldManager {
 
     /** A new object as Go creates it: fields that are structs by value exist already. */
     private ObjectNode blank(GroupVersionKind kind) {
+        if (blanks.size() > MAX_BLANKS) {
+            blanks.clear();
+        }
         return blanks.computeIfAbsent(
                 kind,
                 k -> {
