@@ -69,6 +69,11 @@ class ServedMetricsTest {
                 .status();
     }
 
+    private int apply(String collection, String name, String fields) throws Exception {
+        String object = "---\n{metadata: {name: %s}, %s}".formatted(name, fields);
+        return call("PATCH", collection + "/" + name + "?fieldManager=m", object);
+    }
+
     private Scrape scrape() throws Exception {
         return new Scrape(
                 client.call("GET", "/metrics", Map.of("Authorization", "Bearer admin"), "").body());
@@ -87,9 +92,10 @@ class ServedMetricsTest {
     void requestsHaveUpstreamsVerbsAndScopes() throws Exception {
         String secrets = SPACE + "secrets";
         call("POST", secrets + "?dryRun=All", NAMED);
-        call("PATCH", secrets + "/a?fieldManager=m", "{apiVersion: v1, kind: Secret}");
+        assertThat(apply(secrets, "a", "apiVersion: v1, kind: Secret")).isEqualTo(201);
         call("GET", secrets + "?fieldSelector=metadata.name%3Da", "");
         call("DELETE", secrets, "");
+        client.lines(secrets + "?watch=true", Map.of("Authorization", "Bearer admin")).close();
         call("GET", SPACE + "pods/a/log", "");
         String resource = "resource=secrets";
         await(1, TOTAL, resource, "verb=POST", "dry_run=All", "code=201");
@@ -97,8 +103,9 @@ class ServedMetricsTest {
         await(1, TOTAL, resource, "verb=LIST", "scope=namespace");
         await(1, TOTAL, resource, "verb=DELETE", "scope=namespace");
         await(1, TOTAL, "subresource=log", "verb=CONNECT", "code=404");
-        await(4, WHOLE + "_count", resource);
-        // Dry runs don't count for the objective.
+        await(1, TOTAL, resource, "verb=WATCH");
+        await(5, WHOLE + "_count", resource);
+        // Dry runs and watches don't count for the objective.
         await(3, OWN + "_count", resource);
         assertThat(scrape().text())
                 .contains(
@@ -180,21 +187,21 @@ class ServedMetricsTest {
 
     @Test
     void anApiServiceHasSeriesUntilItIsDeleted() throws Exception {
-        String path = "/apis/apiregistration.k8s.io/v1/apiservices/v1.a.example.com";
+        String services = "/apis/apiregistration.k8s.io/v1/apiservices";
         String service =
-                "{apiVersion: apiregistration.k8s.io/v1, kind: APIService, spec: {group: a.example.com,"
-                        + " version: v1, groupPriorityMinimum: 1, versionPriority: 1%s}}";
+                "apiVersion: apiregistration.k8s.io/v1, kind: APIService, spec: {group: a.example.com,"
+                        + " version: v1, groupPriorityMinimum: 1, versionPriority: 1%s}";
         String name = "name=v1.a.example.com";
-        assertThat(call("PATCH", path + "?fieldManager=m", service.formatted(""))).isEqualTo(201);
+        assertThat(apply(services, "v1.a.example.com", service.formatted(""))).isEqualTo(201);
         Eventually.until(
                 "an available service", () -> scrape().text().contains("v1.a.example.com\"} 0"));
-        call(
-                "PATCH",
-                path + "?fieldManager=m",
+        apply(
+                services,
+                "v1.a.example.com",
                 service.formatted(", service: {namespace: default, name: none}"));
         await(1, "aggregator_unavailable_apiservice", name);
         await(1, "aggregator_unavailable_apiservice_total", name, "reason=ServiceNotFound");
-        call("DELETE", path, "");
+        call("DELETE", services + "/v1.a.example.com", "");
         Eventually.until("no series", () -> !scrape().text().contains("v1.a.example.com"));
     }
 
@@ -218,20 +225,21 @@ class ServedMetricsTest {
     @Test
     @Order(Integer.MAX_VALUE)
     void theSeriesOfADeletedDefinitionAreDropped() throws Exception {
-        String definition =
-                "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/ants.example.com";
+        String definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
         String ants = "/apis/example.com/v1/ants";
-        call(
-                "PATCH",
-                definition + "?fieldManager=m",
-                """
-                {apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, spec: {
-                 group: example.com, scope: Cluster, names: {plural: ants, kind: Ant}, versions: [
-                  {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}
-                """);
+        assertThat(
+                        apply(
+                                definitions,
+                                "ants.example.com",
+                                """
+                                apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, spec: {
+                                 group: example.com, scope: Cluster, names: {plural: ants, kind: Ant}, versions: [
+                                  {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}
+                                """))
+                .isEqualTo(201);
         Eventually.until("served", () -> call("GET", ants, "") == 200);
         await(1, OWN + "_count", "resource=ants", "verb=LIST");
-        call("DELETE", definition, "");
+        call("DELETE", definitions + "/ants.example.com", "");
         Eventually.until("gone", () -> call("GET", ants, "") == 404);
         for (ResourceDefinition each : ResourceTable.builtIn().all()) {
             String path =

@@ -243,7 +243,7 @@ public final class Metrics {
         String before = pairs.isEmpty() ? "" : pairs + ",";
         for (int i = 0; i <= histogram.bounds.length; i++) {
             count += histogram.counts[i].sum();
-            String bound = i < histogram.bounds.length ? GoFloat.wide(histogram.bounds[i]) : "+Inf";
+            String bound = i < histogram.bounds.length ? GoFloat.of(histogram.bounds[i]) : "+Inf";
             line(out, name + "_bucket", before + "le=\"" + bound + "\"", count);
         }
         line(out, name + "_sum", pairs, histogram.sum.sum());

@@ -14,7 +14,7 @@ class MetricsTest {
     void textIsInPrometheusFormat() {
         metrics.counters("b_total", "B.", "code").with("20\"0").add(3);
         metrics.gauge("a", "A.").set(2.5);
-        Metrics.Histogram seconds = metrics.histogram("c_seconds", "C.", 0.001, 1);
+        Metrics.Histogram seconds = metrics.histogram("c_seconds", "C.", 0.001, 1, 2_592_000);
         seconds.observe(0.001);
         seconds.observe(5);
         assertThat(metrics.text())
@@ -30,6 +30,7 @@ class MetricsTest {
                         # TYPE c_seconds histogram
                         c_seconds_bucket{le="0.001"} 1
                         c_seconds_bucket{le="1"} 1
+                        c_seconds_bucket{le="2.592e+06"} 2
                         c_seconds_bucket{le="+Inf"} 2
                         c_seconds_sum 5.001
                         c_seconds_count 2

@@ -63,6 +63,10 @@ public final class RequestMetrics {
             return join(first, List.of(group, resource, scope, subresource, verb, version));
         }
 
+        boolean hasObjective() {
+            return !dryRun && !verb.equals("WATCH");
+        }
+
         String dry() {
             return dryRun ? "All" : "";
         }
@@ -167,7 +171,9 @@ public final class RequestMetrics {
                 _ ->
                         new Series(
                                 durations.with(kind.after(COMPONENT, kind.dry())),
-                                kind.dryRun ? null : ownDurations.with(kind.after(COMPONENT)),
+                                kind.hasObjective()
+                                        ? ownDurations.with(kind.after(COMPONENT))
+                                        : null,
                                 new ConcurrentHashMap<>()));
     }
 
