@@ -29,14 +29,12 @@ import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.base.probe.Tap;
 import io.jarnetes.net.server.ResponseClosedException;
 import io.jarnetes.text.GoDuration;
-import io.netty.handler.codec.http.HttpHeaders;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -136,7 +134,7 @@ public final class RequestFilters implements Application {
     @Override
     public void serve(ServerExchange exchange) {
         long start = System.nanoTime();
-        exchange.preset("Audit-Id", auditId(exchange.headers()));
+        exchange.preset("Audit-Id", AuditIds.of(exchange.headers()));
         exchange.preset("Cache-Control", "no-cache, private");
         if (!settings.strictTransport().isEmpty()) {
             exchange.preset("Strict-Transport-Security", settings.strictTransport());
@@ -184,18 +182,6 @@ public final class RequestFilters implements Application {
             long nanos = System.nanoTime() - start;
             requests.served(exchange, info, query.containsKey("dryRun"), nanos, waited.nanos());
         }
-    }
-
-    private static String auditId(HttpHeaders headers) {
-        String given = headers.get("Audit-Id");
-        if (given != null && !given.isEmpty()) {
-            return given;
-        }
-        // The ID only has to be unique, not unpredictable, so the fast generator is enough.
-        ThreadLocalRandom random = ThreadLocalRandom.current();
-        long high = random.nextLong() & ~0xF000L | 0x4000L;
-        long low = random.nextLong() & ~(3L << 62) | 1L << 63;
-        return new UUID(high, low).toString();
     }
 
     private void withDeadline(

@@ -89,11 +89,6 @@ public final class Lister {
                 : page(cacher.view(query.resourceVersion()), selection, from, query);
     }
 
-    /** Whether its resource has been released, and may have another lister now. */
-    public boolean retired() {
-        return cacher.retired();
-    }
-
     /** The number of objects in the cache; 0 until it is loaded. */
     public int count() {
         return cacher.size();
