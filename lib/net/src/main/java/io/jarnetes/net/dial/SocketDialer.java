@@ -41,6 +41,18 @@ public final class SocketDialer {
         return tcp(addresses, limit, BufferedSocket::new);
     }
 
+    /** Like {@link #tcp(String, int, Duration)}, with a limit that counts only waits. */
+    public static TimedSocket timed(String host, int port, TimedSocket.Limit limit)
+            throws IOException {
+        // This asks nobody, and loads the resolver's classes before the wait begins.
+        DialRules.lookUp("127.0.0.1", 0);
+        List<InetSocketAddress> addresses;
+        try (var _ = limit.waiting()) {
+            addresses = DialRules.lookUp(host, port);
+        }
+        return tcp(addresses, Duration.ofNanos(limit.leftNanos()), () -> new TimedSocket(limit));
+    }
+
     private static final class BufferedSocket extends Socket {
         private static final int BUFFER_BYTES = 32 * 1024;
 
@@ -55,13 +67,13 @@ public final class SocketDialer {
         }
     }
 
-    private static Socket tcp(
-            List<InetSocketAddress> addresses, Duration limit, Supplier<Socket> sockets)
+    private static <S extends Socket> S tcp(
+            List<InetSocketAddress> addresses, Duration limit, Supplier<S> sockets)
             throws IOException {
         long endNanos = System.nanoTime() + limit.toNanos();
         List<IOException> failures = new ArrayList<>();
         for (InetSocketAddress address : addresses) {
-            Socket socket = sockets.get();
+            S socket = sockets.get();
             try {
                 socket.setTcpNoDelay(true);
                 socket.setKeepAlive(true);

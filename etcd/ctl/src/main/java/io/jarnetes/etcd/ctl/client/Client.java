@@ -61,7 +61,7 @@ public final class Client implements AutoCloseable {
                 "etcd-endpoints://0x%x/%s"
                         .formatted(System.identityHashCode(this), endpoints.getFirst().authority());
         if (config.login() != null) {
-            login(Deadline.in(config.dialTimeout()));
+            login(Deadline.forServer(config.dialTimeout()));
         }
     }
 
@@ -173,7 +173,9 @@ public final class Client implements AutoCloseable {
         if (deadline.leftNanos() < nanos) {
             throw ClientException.of(new RpcException(Timeouts.exceeded()));
         }
-        LockSupport.parkNanos(nanos);
+        try (var _ = deadline.waiting()) {
+            LockSupport.parkNanos(nanos);
+        }
     }
 
     private boolean again(Method<?> method, RpcException failure, Deadline deadline) {

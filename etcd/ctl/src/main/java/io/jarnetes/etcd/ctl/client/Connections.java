@@ -97,11 +97,14 @@ final class Connections implements AutoCloseable {
             if (dialling == 0) {
                 dialling = endpoints.size();
                 for (Endpoint endpoint : endpoints) {
+                    Deadline.Span help = deadline.helping();
                     Thread.ofPlatform()
                             .daemon()
                             .name("etcdctl-dial")
                             .start(() -> {
-                                dial(endpoint, deadline);
+                                try (help) {
+                                    dial(endpoint, deadline);
+                                }
                                 synchronized (this) {
                                     dialling--;
                                     notifyAll();
@@ -110,7 +113,7 @@ final class Connections implements AutoCloseable {
                 }
             }
             while (open.isEmpty() && dialling > 0) {
-                await(deadline.leftNanos());
+                await(deadline.leftNanos(), deadline);
             }
         }
         return current();
@@ -119,18 +122,18 @@ final class Connections implements AutoCloseable {
     private synchronized void rest(Duration pause, Deadline deadline) {
         long end = System.nanoTime() + Math.min(pause.toNanos(), deadline.leftNanos());
         while (open.isEmpty() && System.nanoTime() - end < 0) {
-            await(end - System.nanoTime());
+            await(Math.max(1, end - System.nanoTime()), deadline);
         }
         if (deadline.passed()) {
             throw late();
         }
     }
 
-    private void await(long nanos) {
+    private void await(long nanos, Deadline deadline) {
         if (nanos <= 0) {
             throw late();
         }
-        try {
+        try (var _ = deadline.waiting()) {
             TimeUnit.NANOSECONDS.timedWait(this, nanos);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

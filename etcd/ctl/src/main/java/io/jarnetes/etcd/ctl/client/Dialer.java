@@ -7,6 +7,7 @@ import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.rpc.Wire;
 import io.jarnetes.net.dial.DialRules;
 import io.jarnetes.net.dial.SocketDialer;
+import io.jarnetes.net.dial.TimedSocket;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -14,7 +15,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
@@ -58,17 +58,18 @@ record Dialer(@Nullable SocketTls tls, Duration quiet, Duration patience) {
     private Wire tcp(Endpoint endpoint, Deadline deadline, String protocol) throws IOException {
         String host = endpoint.host();
         int port = endpoint.port();
-        Socket socket;
+        TimedSocket socket;
         try {
-            socket =
-                    SocketDialer.tcp(
-                            host, port, Duration.ofNanos(deadline.atMost(LONGEST).leftNanos()));
+            socket = SocketDialer.timed(host, port, deadline.atMost(LONGEST));
         } catch (IOException e) {
             throw dialing(e);
         }
-        return tls == null
-                ? wire(socket, endpoint, "insecure")
-                : wire(secured(socket, host, port, deadline, protocol), endpoint, "tls");
+        Wire wire =
+                tls == null
+                        ? wire(socket, endpoint, "insecure")
+                        : wire(secured(socket, host, port, protocol), endpoint, "tls");
+        socket.established();
+        return wire;
     }
 
     private static Wire wire(Socket socket, Endpoint endpoint, String security) throws IOException {
@@ -85,15 +86,10 @@ record Dialer(@Nullable SocketTls tls, Duration quiet, Duration patience) {
                                 security));
     }
 
-    private SSLSocket secured(
-            Socket socket, String host, int port, Deadline deadline, String protocol)
+    private SSLSocket secured(Socket socket, String host, int port, String protocol)
             throws IOException {
         try {
-            long millis = TimeUnit.NANOSECONDS.toMillis(deadline.atMost(LONGEST).leftNanos()) + 1;
-            socket.setSoTimeout((int) Math.max(1, millis));
-            SSLSocket secured = Objects.requireNonNull(tls).connect(socket, host, port, protocol);
-            secured.setSoTimeout(0);
-            return secured;
+            return Objects.requireNonNull(tls).connect(socket, host, port, protocol);
         } catch (IOException e) {
             socket.close();
             throw new IOException("authentication handshake failed: " + TlsFailures.text(e), e);

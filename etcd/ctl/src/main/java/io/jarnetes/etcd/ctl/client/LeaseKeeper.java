@@ -30,7 +30,7 @@ public final class LeaseKeeper implements AutoCloseable {
         this.client = client;
         this.id = id;
         this.dueNanos = System.nanoTime();
-        this.end = Deadline.in(timeout);
+        this.end = Deadline.forServer(timeout);
     }
 
     /**
@@ -61,7 +61,9 @@ public final class LeaseKeeper implements AutoCloseable {
                     return null;
                 }
                 call = null;
-                LockSupport.parkNanos(PAUSE_NANOS);
+                try (var _ = end.waiting()) {
+                    LockSupport.parkNanos(PAUSE_NANOS);
+                }
             } catch (ClientException e) {
                 return null;
             }

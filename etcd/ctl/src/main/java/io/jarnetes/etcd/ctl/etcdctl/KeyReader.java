@@ -119,7 +119,7 @@ public final class KeyReader implements AutoCloseable {
     }
 
     private RangeResponse range(RangeRequest.Builder request) {
-        return client.call(Methods.range(), request.build(), Deadline.in(timeout));
+        return client.call(Methods.range(), request.build(), Deadline.forServer(timeout));
     }
 
     /**

@@ -122,7 +122,7 @@ public final class MemberReader implements AutoCloseable {
     }
 
     private <R> R call(Method<R> method, MessageLite request) {
-        return client.call(method, request, Deadline.in(timeout));
+        return client.call(method, request, Deadline.forServer(timeout));
     }
 
     @Override

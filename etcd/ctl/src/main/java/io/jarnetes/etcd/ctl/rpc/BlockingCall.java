@@ -19,6 +19,7 @@ public final class BlockingCall implements AutoCloseable {
     private final ReceiveWindow received = new ReceiveWindow(ReceiveWindow.CLIENT_BYTES);
     private boolean ended;
     private @Nullable RpcException failure;
+    private Deadline.@Nullable Span open;
 
     /** What the server has added to the connection's initial window, less what was sent. */
     long credit;
@@ -49,6 +50,10 @@ public final class BlockingCall implements AutoCloseable {
     public void send(byte[] bytes, boolean last) {
         byte[] framed = Framing.prefixed(bytes.length, bytes.length);
         System.arraycopy(bytes, 0, framed, Framing.PREFIX_BYTES, bytes.length);
+        synchronized (connection) {
+            // The server counts the call's time-out from its first bytes on, so this side must too.
+            open = open == null && !ended ? deadline.waiting() : open;
+        }
         connection.send(this, framed, last);
     }
 
@@ -130,12 +135,23 @@ public final class BlockingCall implements AutoCloseable {
         if (!ended) {
             ended = true;
             failure = why;
+            stopClock();
+        }
+    }
+
+    private void stopClock() {
+        if (open != null) {
+            open.close();
+            open = null;
         }
     }
 
     /** Cancels the call if it hasn't ended. */
     @Override
     public void close() {
+        synchronized (connection) {
+            stopClock();
+        }
         connection.cancel(this);
     }
 }

@@ -183,7 +183,7 @@ public final class BlockingConnection implements AutoCloseable {
             Thread.ofPlatform().daemon().start(() -> tell(frames -> frames.ping(0, false)));
         }
         long left = Math.min(silence.nanosUntilDue(now), deadline.leftNanos());
-        try {
+        try (var _ = deadline.waiting()) {
             TimeUnit.NANOSECONDS.timedWait(this, left + 1_000_000);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

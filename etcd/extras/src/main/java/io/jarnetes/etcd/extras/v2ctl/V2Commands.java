@@ -113,12 +113,14 @@ public final class V2Commands {
     KeysClient client(boolean patient) {
         return new KeysClient(
                 new ApiClient(
-                        config(), patient ? Deadline.NEVER : Deadline.in(timeout.get()), true));
+                        config(),
+                        patient ? Deadline.NEVER : Deadline.forServer(timeout.get()),
+                        true));
     }
 
     /** A client for everything except keys. */
     ApiClient api() {
-        return new ApiClient(config(), Deadline.in(timeout.get()), false);
+        return new ApiClient(config(), Deadline.forServer(timeout.get()), false);
     }
 
     /** The configuration for reaching the members, which is read only once. */

@@ -119,7 +119,7 @@ public final class CheckCommands {
                                         .setKey(range.keyBytes())
                                         .setRangeEnd(range.endBytes())
                                         .build(),
-                                Deadline.in(CLEANUP_TIME));
+                                Deadline.forServer(CLEANUP_TIME));
             } catch (ClientException e) {
                 tool.out()
                         .println(
@@ -137,7 +137,7 @@ public final class CheckCommands {
                                 .setRevision(revision)
                                 .setPhysical(true)
                                 .build(),
-                        Deadline.in(CLEANUP_TIME));
+                        Deadline.forServer(CLEANUP_TIME));
                 tool.out().println("Compacted with revision " + revision);
             }
             if (defrag.get()) {
@@ -152,7 +152,7 @@ public final class CheckCommands {
                 client.call(
                         Methods.defragment(),
                         DefragmentRequest.getDefaultInstance(),
-                        Deadline.in(CLEANUP_TIME));
+                        Deadline.forServer(CLEANUP_TIME));
             }
             session.tool().out().println("Defragmented " + GoQuote.ofBytes(endpoint));
         }

@@ -176,7 +176,7 @@ final class Turn implements AutoCloseable {
             client.call(
                     Method.write("KV/DeleteRange", DeleteRangeResponse.parser()),
                     DeleteRangeRequest.newBuilder().setKey(Bytes.raw(key)).build(),
-                    Deadline.in(Duration.ofSeconds(5)));
+                    Deadline.forServer(Duration.ofSeconds(5)));
         } finally {
             if (interrupted) {
                 owner.interrupt();

@@ -48,7 +48,7 @@ public final class Session {
     public Deadline deadline() {
         // Upstream reads the variables later, and so mostly ignores ETCDCTL_COMMAND_TIMEOUT.
         config();
-        return Deadline.in(globals.commandTimeout.get());
+        return Deadline.forServer(globals.commandTimeout.get());
     }
 
     /** The configuration from flags and variables. Read only once, when a command needs it. */
