@@ -10,14 +10,22 @@ import java.nio.ByteOrder;
  *
  * <p>A disk writes each sector completely or not at all. So an unfinished write at the end of the
  * log shows as missing sectors (filled with zeros, or beyond the end of the file), while all other
- * sectors are correct. Everything else is damage: a frame with an impossible size, a size that
- * contradicts the record in the frame, or a complete record with a wrong CRC.
+ * sectors are correct. A file system may also leave stray bytes there, which don't even have the
+ * form of a record. Both are cut off, unless {@link LaterRecords} shows that the log went on.
+ * Everything else is damage, such as a complete record with a wrong CRC.
  */
 final class RecordReader {
     static final String ADVICE =
             "do not start the member on this directory: remove it and let it rejoin its cluster,"
                     + " or restore from a snapshot";
+
+    /** Enough bytes for a record's type, its CRC and the header of its data. */
+    static final int MOST_BYTES_OF_A_START = 64;
+
     private static final int WINDOW_BYTES = 1 << 20;
+
+    /** Zeros of this length are the log's end. Reading all reserved space would slow each start. */
+    private static final int LOOK_AHEAD_BYTES = 128 << 10;
 
     private final DiskFile file;
     private final long size;
@@ -36,7 +44,7 @@ final class RecordReader {
     /** The end, where the next record is to be written. */
     record End(long offset) implements Next {}
 
-    /** A record that was never completely written. */
+    /** A record that was never completely written, or stray bytes after the last one. */
     record Torn(long offset, String reason) implements Next {}
 
     /**
@@ -58,12 +66,6 @@ final class RecordReader {
                 : ByteBuffer.allocate((int) fileBytes);
     }
 
-    /** Continues at an offset where a frame begins. */
-    RecordReader at(long place) {
-        offset = place;
-        return this;
-    }
-
     Next next() {
         if (offset >= size) {
             return new End(offset);
@@ -77,38 +79,58 @@ final class RecordReader {
             return end();
         }
         if (!Frame.wellFormed(header)) {
-            throw corrupt("invalid size of a record, %016x".formatted(header));
+            return stray("invalid size of a record, %016x".formatted(header));
         }
         long recordBytes = Frame.recordBytes(header);
         long end = offset + Frame.HEADER_BYTES + recordBytes + Frame.padding(recordBytes);
         long there = Math.min(recordBytes, size - offset - Frame.HEADER_BYTES);
-        requireSameSize(recordBytes, (int) Math.min(there, 64));
-        if (end > size || recordBytes > Integer.MAX_VALUE - 64) {
-            return torn("a record of " + recordBytes + " bytes goes beyond the end of the file");
+        ByteBuffer start =
+                read(offset + Frame.HEADER_BYTES, (int) Math.min(there, MOST_BYTES_OF_A_START))
+                        .slice();
+        long expected = sizeFromFields(start);
+        if (expected >= 0 && expected != recordBytes && !lostAfterHeader(start)) {
+            return stray("a frame of " + recordBytes + " bytes around a record of " + expected);
         }
-        return record((int) recordBytes, end);
+        boolean formed = expected == recordBytes;
+        if (end > size || recordBytes > Integer.MAX_VALUE - MOST_BYTES_OF_A_START) {
+            String reason = "a record of " + recordBytes + " bytes goes beyond the end of the file";
+            return formed ? torn(reason) : stray(reason);
+        }
+        return record((int) recordBytes, end, formed);
     }
 
     private Next end() {
-        long sectorEnd = (offset / Frame.SECTOR_BYTES + 1) * Frame.SECTOR_BYTES;
-        int rest = (int) (Math.min(sectorEnd, size) - offset);
-        if (!zero(read(offset, rest))) {
-            // If this sector hadn't been written, it would be zero up to its end.
-            throw corrupt("the size of a record is zero, but data follows it");
+        if (!last) {
+            if (LaterRecords.exist(file, offset)) {
+                throw corrupt("the size of a record is zero, but more records follow it");
+            }
+            return new End(offset);
         }
-        if (last && rest == Frame.HEADER_BYTES && LaterBatch.followsLostSize(file, offset, crc)) {
+        long sectorEnd = (offset / Frame.SECTOR_BYTES + 1) * Frame.SECTOR_BYTES;
+        if (!zero(read(offset, (int) (Math.min(sectorEnd, size) - offset)))) {
+            // If this sector hadn't been written, it would be zero up to its end.
+            return stray("the size of a record is zero, but data follows it");
+        }
+        boolean unused = zero(read(offset, (int) Math.min(LOOK_AHEAD_BYTES, size - offset)));
+        if (!unused && LaterRecords.haveAnotherBatch(file, offset, 0)) {
             throw corrupt("the size of a record is zero, but more records follow it");
         }
         return new End(offset);
     }
 
-    private Next record(int recordBytes, long end) {
+    /**
+     * @param formed whether its first bytes are those of a record of this size
+     */
+    private Next record(int recordBytes, long end, boolean formed) {
         ByteBuffer bytes = read(offset + Frame.HEADER_BYTES, recordBytes);
         Record record;
         try {
-            record = parse(bytes.duplicate(), end);
+            record = parse(bytes.duplicate(), offset, end);
         } catch (Proto.MalformedException e) {
-            return broken(bytes, crc.value(), 0, end, "not a record: " + e.getMessage());
+            String reason = "not a record: " + e.getMessage();
+            return formed || lacksSector(bytes)
+                    ? broken(bytes, crc.value(), 0, formed ? end : offset + Long.BYTES, reason)
+                    : stray(reason);
         }
         int before = crc.value();
         if (record.type() == Frame.CRC) {
@@ -138,10 +160,6 @@ final class RecordReader {
         return new Found(record);
     }
 
-    private Record parse(ByteBuffer bytes, long end) {
-        return parse(bytes, offset, end);
-    }
-
     static Record parse(ByteBuffer bytes, long offset, long end) {
         long type = 0;
         long sum = 0;
@@ -161,25 +179,16 @@ final class RecordReader {
         return new Record((int) type, (int) sum, data, offset, end);
     }
 
-    /** Checks the frame's size against the length that follows from the record's own fields. */
-    private void requireSameSize(long recordBytes, int there) {
-        ByteBuffer bytes = read(offset + Frame.HEADER_BYTES, there).slice();
+    /** The size of a record, computed from its first bytes; -1 if they don't determine it. */
+    static long sizeFromFields(ByteBuffer bytes) {
         try {
-            long expected = sizeFromFields(bytes);
-            if (expected < 0) {
-                return;
-            }
-            if (expected != recordBytes && !lostAfterHeader(bytes)) {
-                throw corrupt(
-                        "a frame of " + recordBytes + " bytes around a record of " + expected);
-            }
+            return readSize(bytes);
         } catch (Proto.MalformedException _) {
-            // The record has no data, or its first sector is missing. The later checks decide.
+            return -1;
         }
     }
 
-    /** The size of a record, computed from its first bytes; -1 if they don't determine it. */
-    static long sizeFromFields(ByteBuffer bytes) {
+    private static long readSize(ByteBuffer bytes) {
         long type = 0;
         while (true) {
             int tag = (int) Proto.varint(bytes);
@@ -213,11 +222,18 @@ final class RecordReader {
     }
 
     private Next broken(ByteBuffer bytes, int before, int type, long end, String reason) {
-        if (last && lacksSector(bytes) && !LaterBatch.follows(file, end, type)) {
+        if (last && lacksSector(bytes) && !LaterRecords.haveAnotherBatch(file, end, type)) {
             crc.seed(before);
             return new Torn(offset, reason);
         }
         throw corrupt(reason);
+    }
+
+    private Next stray(String reason) {
+        if (last && LaterRecords.exist(file, offset + Frame.HEADER_BYTES)) {
+            throw corrupt(reason + ", and valid records follow");
+        }
+        return torn(reason);
     }
 
     private Next torn(String reason) {
@@ -242,12 +258,7 @@ final class RecordReader {
     }
 
     private static boolean zero(ByteBuffer bytes) {
-        for (int i = bytes.position(); i < bytes.limit(); i++) {
-            if (bytes.get(i) != 0) {
-                return false;
-            }
-        }
-        return true;
+        return bytes.mismatch(ByteBuffer.allocate(bytes.remaining())) < 0;
     }
 
     /** Reads bytes that must exist in the file; the result is valid until the next call. */

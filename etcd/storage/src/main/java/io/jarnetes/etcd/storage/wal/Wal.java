@@ -70,6 +70,7 @@ public final class Wal implements AutoCloseable {
             Segments.sync(file, options);
         }
         disk.syncDirectory(aside);
+        deleteLeftOvers(disk, directory);
         disk.delete(directory);
         disk.rename(aside, directory);
         disk.syncDirectory(directory.toAbsolutePath().resolveSibling(""));
@@ -80,6 +81,15 @@ public final class Wal implements AutoCloseable {
         } catch (RuntimeException e) {
             segments.close();
             throw e;
+        }
+    }
+
+    /** Deletes what an earlier log has left beside its segments. Any other file is an error. */
+    private static void deleteLeftOvers(Disk disk, Path directory) {
+        for (String name : disk.list(directory)) {
+            if (name.endsWith(".tmp") || name.endsWith(".broken")) {
+                disk.delete(directory.resolve(name));
+            }
         }
     }
 
@@ -101,8 +111,9 @@ public final class Wal implements AutoCloseable {
             WalContents contents = reader.contents();
             // Even without a torn tail, complete sectors of a lost write may follow the end. Clear
             // them, so that new records can't be followed by old ones.
-            segments.clearTail(reader.end(), reader.torn());
-            RecordWriter writer = new RecordWriter(segments.tail(), reader.end(), reader.crc());
+            long end = reader.tailEmpty() ? 0 : reader.end();
+            segments.clearTail(end, reader.torn());
+            RecordWriter writer = new RecordWriter(segments.tail(), end, reader.crc());
             Wal wal =
                     new Wal(
                             segments,
@@ -111,6 +122,9 @@ public final class Wal implements AutoCloseable {
                             writer,
                             contents.hardState(),
                             Math.max(reader.lastIndex(), snapshot.index()));
+            if (reader.tailEmpty()) {
+                wal.beginSegment(segments.tail());
+            }
             return new Opened(wal, contents);
         } catch (RuntimeException e) {
             segments.close();
@@ -214,16 +228,21 @@ public final class Wal implements AutoCloseable {
         Segments.sync(full, options);
         DiskFile next = segments.newSpare();
         try (next) {
-            writer.moveTo(next);
-            writer.addCrc();
-            writer.add(Frame.METADATA, metadata);
-            if (!state.isEmpty()) {
-                writer.add(state);
-            }
-            writer.flush(options.segmentBytes());
-            Segments.sync(next, options);
+            beginSegment(next);
         }
         writer.reopened(segments.addSpare(next.path(), lastIndex + 1));
+    }
+
+    /** Writes the records that let a reader start at this segment. */
+    private void beginSegment(DiskFile file) {
+        writer.moveTo(file);
+        writer.addCrc();
+        writer.add(Frame.METADATA, metadata);
+        if (!state.isEmpty()) {
+            writer.add(state);
+        }
+        writer.flush(options.segmentBytes());
+        Segments.sync(file, options);
     }
 
     /** Appends the record of a snapshot, and syncs. */

@@ -26,8 +26,16 @@ final class WalReader {
     private byte @Nullable [] metadata;
     private HardState state = HardState.EMPTY;
     private boolean found;
+
+    /** The entry at the snapshot's index has another term, so the snapshot came from a leader. */
+    private boolean conflicts;
+
+    /** The entries are the rest of a log that the snapshot has replaced. */
+    private boolean replaced;
+
     private long lastIndex;
     private long end;
+    private boolean tailEmpty;
     private @Nullable String torn;
 
     WalReader(List<DiskFile> files, WalSnapshot from) {
@@ -45,9 +53,11 @@ final class WalReader {
 
     private void segment(DiskFile file, boolean last) {
         RecordReader reader = new RecordReader(file, last, crc);
+        tailEmpty = true;
         while (true) {
             switch (reader.next()) {
                 case RecordReader.Found(Record record) -> {
+                    tailEmpty &= record.type() == Frame.CRC;
                     try {
                         take(reader, record);
                     } catch (Proto.MalformedException e) {
@@ -107,6 +117,8 @@ final class WalReader {
             // This entry also replaced all later ones. Upstream keeps the later ones, and may so
             // end up with entries of an old term after a snapshot of a newer term.
             entries.clear();
+            conflicts = entry.index() == from.index() && entry.term() != from.term();
+            replaced = false;
             return;
         }
         long place = entry.index() - from.index() - 1;
@@ -127,6 +139,7 @@ final class WalReader {
         // A new leader may have replaced uncommitted entries.
         entries.subList((int) place, entries.size()).clear();
         entries.add(entry);
+        replaced &= place > 0;
     }
 
     /**
@@ -156,6 +169,7 @@ final class WalReader {
                                 + from.term());
             }
             found = true;
+            replaced = conflicts;
         }
     }
 
@@ -179,7 +193,7 @@ final class WalReader {
                     "the log has no record of the snapshot at " + from.index(),
                     RecordReader.ADVICE);
         }
-        return new WalContents(known, state, entries, torn);
+        return new WalContents(known, state, replaced ? List.of() : entries, torn);
     }
 
     HardState hardState() {
@@ -193,6 +207,11 @@ final class WalReader {
     /** The offset of the next record in the last segment. */
     long end() {
         return end;
+    }
+
+    /** Whether the last segment lacks even the metadata that every segment begins with. */
+    boolean tailEmpty() {
+        return tailEmpty;
     }
 
     boolean torn() {

@@ -13,9 +13,9 @@
  * <ul>
  *   <li>after a crash, the log still has everything that {@link
  *       io.jarnetes.etcd.storage.wal.Wal#save} had synced when it returned;
- *   <li>only the last record of the last segment may be broken, and only like a write that was
- *       never synced: with a missing sector of 512 bytes. Everything else is damage, which is
- *       reported with file and offset and never repaired.
+ *   <li>only the end of the last segment is repaired: a write that was never synced and lacks a
+ *       sector of 512 bytes, or stray bytes that no record follows. Everything else is damage,
+ *       which is reported with file and offset.
  * </ul>
  *
  * Threads: one at a time, which must not be interrupted.

@@ -1,8 +1,10 @@
 package io.jarnetes.etcd.storage.wal;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.etcd.raft.message.ConfState;
 import io.jarnetes.etcd.raft.message.Entry;
 import io.jarnetes.etcd.raft.message.EntryType;
 import io.jarnetes.etcd.raft.message.HardState;
@@ -15,7 +17,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -24,6 +28,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damaged, truncated and foreign segments. */
 @Tag("random")
@@ -62,6 +69,10 @@ class WalDamageTest {
             while (good[end - 1] == 0) {
                 end--;
             }
+            if (segment.equals(segments.getLast())) {
+                // If the last record loses its form, it can't be told from stray bytes.
+                end = frames(good).getLast();
+            }
             for (int bit = 0; bit < end * 8; bit += 31) {
                 byte[] bad = good.clone();
                 bad[bit / 8] ^= (byte) (1 << bit % 8);
@@ -70,6 +81,137 @@ class WalDamageTest {
             }
             Files.write(segment, good);
         }
+    }
+
+    /** The offset of each frame of a segment. */
+    private static List<Integer> frames(byte[] segment) {
+        List<Integer> offsets = new ArrayList<>();
+        for (int at = 0; at < segment.length && header(segment, at) != 0; at = next(segment, at)) {
+            offsets.add(at);
+        }
+        return offsets;
+    }
+
+    private static long header(byte[] segment, int at) {
+        return ByteBuffer.wrap(segment).order(ByteOrder.LITTLE_ENDIAN).getLong(at);
+    }
+
+    private static int next(byte[] segment, int at) {
+        long size = Frame.recordBytes(header(segment, at));
+        return (int) (at + 8 + size + Frame.padding(size));
+    }
+
+    static Stream<String> strayBytes() {
+        return Stream.of(
+                HexFormat.of().formatHex("left over from another file\n".getBytes(US_ASCII)),
+                "61",
+                "ff".repeat(3000),
+                "0000000000000000" + "deadbeef".repeat(4),
+                // A size beyond the file, and one that the record's own fields contradict.
+                "0000001000000000" + "0802",
+                "0004000000000000" + "080210011a03616263",
+                // A record whose last field doesn't end.
+                "0800000000000000" + "2affffff01616263");
+    }
+
+    @ParameterizedTest
+    @MethodSource("strayBytes")
+    void strayBytesAreCutOffUnlessARecordFollows(String hex) throws Exception {
+        Path path = directory.resolve("stray");
+        WalModel model = written(path, 5, 1);
+        Path last = segments(path).getLast();
+        byte[] good = Files.readAllBytes(last);
+        byte[] stray = HexFormat.of().parseHex(hex);
+        int lastFrame = frames(good).getLast();
+        int end = next(good, lastFrame);
+
+        byte[] followed = good.clone();
+        System.arraycopy(stray, 0, followed, lastFrame, stray.length);
+        int moved = lastFrame + Math.ceilDiv(stray.length, 8) * 8;
+        System.arraycopy(good, lastFrame, followed, moved, end - lastFrame);
+        Files.write(last, followed);
+        assertThatThrownBy(() -> Wal.open(disk, path, WalSnapshot.BEGINNING, SMALL))
+                .hasMessageContaining("corrupt at offset " + lastFrame);
+
+        System.arraycopy(stray, 0, good, end, stray.length);
+        Files.write(last, good);
+        assertThat(appendAndCheck(path, model).repaired()).contains("offset " + end);
+        assertThat(Path.of(last + ".broken")).hasBinaryContent(good);
+    }
+
+    /** Returns what the log held when it was opened. */
+    private WalContents appendAndCheck(Path path, WalModel model) {
+        Wal.Opened opened = Wal.open(disk, path, WalSnapshot.BEGINNING, SMALL);
+        try (Wal wal = opened.wal()) {
+            model.check(opened.contents());
+            for (int seed = 0; seed < 10; seed++) {
+                model.batch(wal, new Random(seed), 100).run();
+            }
+            model.snapshot(wal).run();
+        }
+        WalContents again = Wal.read(disk, path, model.snapshot);
+        assertThat(again.repaired()).isNull();
+        model.check(again);
+        return opened.contents();
+    }
+
+    /** The snapshot makes the next reader start at that segment. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5, 4096})
+    void anEmptyLastSegmentIsContinued(int zeros) throws Exception {
+        Path path = directory.resolve("empty");
+        WalModel model = written(path, 2, 1);
+        SegmentName name = new SegmentName(1, model.entries.size() + 1);
+        Files.write(path.resolve(name.fileName()), new byte[zeros]);
+        appendAndCheck(path, model);
+        assertThat(model.snapshot.index()).isGreaterThanOrEqualTo(name.index());
+    }
+
+    @Test
+    void aPageOfZerosBeforeLaterBatchesIsFound() throws Exception {
+        Path path = directory.resolve("page");
+        WalModel model = new WalModel();
+        Random random = new Random(1);
+        try (Wal wal = Wal.create(disk, path, WalModel.METADATA, new WalOptions(1 << 16, true))) {
+            for (int i = 0; i < 100; i++) {
+                model.batch(wal, random, 100).run();
+            }
+        }
+        Path segment = segments(path).getLast();
+        byte[] good = Files.readAllBytes(segment);
+        for (int from : List.of(4096, frames(good).get(20))) {
+            byte[] bad = good.clone();
+            Arrays.fill(bad, from, from + 4096, (byte) 0);
+            Files.write(segment, bad);
+            assertThatThrownBy(() -> Wal.read(disk, path, WalSnapshot.BEGINNING))
+                    .isInstanceOf(CorruptFileException.class);
+        }
+    }
+
+    /** Otherwise the log would end in an old term, and the member would vote for a shorter one. */
+    @Test
+    void entriesThatALeadersSnapshotHasReplacedDoNotComeBack() {
+        Path path = directory.resolve("replaced");
+        WalSnapshot snapshot = new WalSnapshot(2, 5, ConfState.ofVoters(List.of(1L)));
+        try (Wal wal = Wal.create(disk, path, WalModel.METADATA, SMALL)) {
+            wal.save(new HardState(1, 0, 1), List.of(entry(1, 1), entry(1, 2), entry(1, 3)));
+            wal.saveSnapshot(snapshot);
+            wal.save(new HardState(5, 0, 2), List.of());
+            assertThat(Wal.read(disk, path, snapshot).entries()).isEmpty();
+            wal.save(HardState.EMPTY, List.of(entry(5, 3)));
+            assertThat(Wal.read(disk, path, snapshot).entries()).containsExactly(entry(5, 3));
+        }
+    }
+
+    private static Entry entry(long term, long index) {
+        return new Entry(EntryType.NORMAL, term, index, new byte[] {1});
+    }
+
+    @Test
+    void leftOversDoNotPreventANewLog() throws Exception {
+        Path path = Files.createDirectory(directory.resolve("left"));
+        Files.createFile(path.resolve("0.tmp"));
+        appendAndCheck(path, written(path, 2, 1));
     }
 
     /** If records contain whole sectors of zeros, damage can look like a torn write. */
