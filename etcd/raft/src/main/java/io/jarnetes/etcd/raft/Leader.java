@@ -198,6 +198,13 @@ final class Leader {
         return Entry.proposal(EntryType.NORMAL, Entry.NO_DATA);
     }
 
+    /** See {@link RawNode#isConfChangeEarly}. */
+    boolean isApplyingEarlierChange() {
+        return pendingConfIndex > raft.log.applied()
+                && (pendingConfIndex <= raft.log.committed()
+                        || !raft.log.matches(pendingConfIndex, raft.term));
+    }
+
     /** Appends the proposals at the leader's term; returns false if too much is uncommitted. */
     private boolean append(List<Entry> proposals) {
         long bytes = Entries.payloadBytes(proposals);

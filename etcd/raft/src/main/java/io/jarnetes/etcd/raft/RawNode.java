@@ -134,6 +134,18 @@ public final class RawNode {
     }
 
     /**
+     * Whether a conf change would be lost now, only because the one before it isn't finished here,
+     * although another member may have applied that one. Either this is the leader, and it hasn't
+     * applied a committed change or the entries of earlier terms; or the leader was removed.
+     */
+    public boolean isConfChangeEarly() {
+        SoftState soft = softState();
+        return soft.raftState() == StateType.LEADER
+                ? raft.leader().isApplyingEarlierChange()
+                : soft.lead() != Ids.NONE && raft.tracker.progress(soft.lead()) == null;
+    }
+
+    /**
      * Applies a committed conf change; to be called for each one in {@link Ready#committedEntries},
      * before {@link #appliedTo} reaches it. A change that the application refuses is given with
      * node id 0.

@@ -9,6 +9,8 @@ import io.jarnetes.etcd.raft.StepException;
 import io.jarnetes.etcd.raft.log.MemoryStorage;
 import io.jarnetes.etcd.raft.message.ConfChange;
 import io.jarnetes.etcd.raft.message.ConfState;
+import io.jarnetes.etcd.raft.message.Entry;
+import io.jarnetes.etcd.raft.message.EntryType;
 import io.jarnetes.etcd.raft.message.HardState;
 import io.jarnetes.etcd.raft.message.Message;
 import io.jarnetes.etcd.raft.message.MessageType;
@@ -24,6 +26,8 @@ import java.util.List;
  * one write and one sync.
  */
 public final class RaftDriver {
+    private static final int MAX_EARLY_CHANGES = 16;
+
     private final RawNode node;
     private final MemoryStorage storage;
     private final DurableLog log;
@@ -31,9 +35,10 @@ public final class RaftDriver {
     private final DriverEvents events;
     private final int proposalTicks;
     private final ArrayDeque<Held> held = new ArrayDeque<>();
+    private final ArrayDeque<Held> earlyChanges = new ArrayDeque<>();
     private long now;
 
-    /** A proposal that waits for a leader. */
+    /** A proposal that can't be taken yet. */
     private record Held(Runnable proposal, long expiresAtTick) {}
 
     /**
@@ -64,6 +69,7 @@ public final class RaftDriver {
         now++;
         node.tick();
         retryHeld();
+        retryEarlyChanges();
     }
 
     /**
@@ -71,6 +77,23 @@ public final class RaftDriver {
      * lose them.
      */
     public void step(Message message) {
+        if (message.type() == MessageType.MSG_PROP && hasConfChange(message)) {
+            afterEarlierChange(() -> stepNow(message));
+        } else {
+            stepNow(message);
+        }
+    }
+
+    private static boolean hasConfChange(Message message) {
+        for (Entry entry : message.entries()) {
+            if (entry.type() == EntryType.CONF_CHANGE) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void stepNow(Message message) {
         try {
             node.step(message);
         } catch (StepException | ProposalDroppedException e) {
@@ -86,7 +109,39 @@ public final class RaftDriver {
 
     /** Proposes a change of the configuration; held back while there is no leader. */
     public void proposeConfChange(ConfChange change) {
-        propose(() -> node.proposeConfChange(change));
+        afterEarlierChange(() -> propose(() -> node.proposeConfChange(change)));
+    }
+
+    /**
+     * A follower may apply a change, and answer its client, before the leader has applied it. The
+     * leader would silently drop the client's next change, so that one waits. A change that
+     * overlaps an uncommitted one is still dropped, because it was checked against members that are
+     * about to change.
+     */
+    private void afterEarlierChange(Runnable change) {
+        if (isEarly() && earlyChanges.size() < MAX_EARLY_CHANGES) {
+            earlyChanges.add(new Held(change, now + proposalTicks));
+        } else {
+            change.run();
+        }
+    }
+
+    /** A member without a leader may become the leader, and then has to apply its log first. */
+    private boolean isEarly() {
+        return node.softState().lead() == 0 || node.isConfChangeEarly();
+    }
+
+    private void retryEarlyChanges() {
+        while (!earlyChanges.isEmpty()) {
+            Held first = earlyChanges.getFirst();
+            if (first.expiresAtTick() > now) {
+                if (isEarly()) {
+                    return;
+                }
+                first.proposal().run();
+            }
+            earlyChanges.removeFirst();
+        }
     }
 
     private void propose(Runnable proposal) {
@@ -125,6 +180,7 @@ public final class RaftDriver {
     /** Tells the core what is applied. Ignores an index that the core has passed already. */
     public void appliedTo(long index) {
         node.appliedTo(Math.max(index, node.applied()));
+        retryEarlyChanges();
     }
 
     /** Carries out all ready work. */
@@ -157,6 +213,7 @@ public final class RaftDriver {
         node.advance(ready);
         if (soft != null && soft.lead() != 0) {
             retryHeld();
+            retryEarlyChanges();
         }
     }
 

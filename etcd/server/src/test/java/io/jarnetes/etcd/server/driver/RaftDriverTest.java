@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.jarnetes.etcd.raft.Config;
 import io.jarnetes.etcd.raft.RawNode;
 import io.jarnetes.etcd.raft.log.MemoryStorage;
+import io.jarnetes.etcd.raft.message.ConfChange;
+import io.jarnetes.etcd.raft.message.ConfChangeType;
 import io.jarnetes.etcd.raft.message.ConfState;
 import io.jarnetes.etcd.raft.message.Entry;
 import io.jarnetes.etcd.raft.message.EntryType;
@@ -100,6 +102,54 @@ final class RaftDriverTest {
         assertThat(lines).contains("save [12]");
         assertThat(leader.node().hardState().commit()).isEqualTo(12);
         assertThat(lines.indexOf("apply [12]")).isGreaterThan(lines.indexOf("save [12]"));
+    }
+
+    private static ConfChange update(long id) {
+        return new ConfChange(0, ConfChangeType.UPDATE_NODE, id, new byte[0]);
+    }
+
+    private EntryType typeAt(long index) {
+        return storage.entries(index, index + 1, Long.MAX_VALUE).getFirst().type();
+    }
+
+    /** Member 2 has applied the first change and answered its client; the leader is slower. */
+    @Test
+    void aChangeWaitsUntilTheLeaderHasAppliedTheCommittedOneBefore() {
+        RaftDriver leader = leader();
+        leader.proposeConfChange(update(2));
+        leader.step(answer(2, 12));
+        leader.process();
+        List<Entry> next = List.of(update(3).toEntry());
+        leader.step(Message.of(MessageType.MSG_PROP).from(2).to(1).entries(next).build());
+        leader.propose(data("a"));
+        leader.process();
+        assertThat(storage.lastIndex()).isEqualTo(13);
+        leader.appliedTo(12);
+        leader.process();
+        assertThat(typeAt(14)).isEqualTo(EntryType.CONF_CHANGE);
+    }
+
+    @Test
+    void aChangeThatOverlapsAnUncommittedOneIsDropped() {
+        RaftDriver leader = leader();
+        leader.proposeConfChange(update(2));
+        leader.proposeConfChange(update(3));
+        leader.process();
+        assertThat(typeAt(13)).isEqualTo(EntryType.NORMAL);
+    }
+
+    @Test
+    void aChangeIsNotSentToARemovedLeader() {
+        RaftDriver follower = driver(1L, 2L, 3L);
+        receive(follower, append(11));
+        follower.applyConfChange(new ConfChange(0, ConfChangeType.REMOVE_NODE, 2, new byte[0]));
+        recorder.take();
+        follower.proposeConfChange(update(3));
+        follower.process();
+        assertThat(recorder.take()).isEmpty();
+        follower.step(Message.of(MessageType.MSG_HEARTBEAT).from(3).to(1).term(3).build());
+        follower.process();
+        assertThat(recorder.take()).contains("send MsgProp to 3 [0]");
     }
 
     private static Message answer(long from, long index) {
