@@ -125,7 +125,7 @@ public final class EtcdServer implements AutoCloseable {
                                 config.compatibility().version(),
                                 config.urls().advertisePeer(),
                                 tls.dialling()),
-                        new PeerMessages(member, statistics, this::failed),
+                        new PeerMessages(member, statistics),
                         runtime.peerLoops(),
                         new NetworkMetrics(metrics.registry(), boot.memberId(), statistics),
                         supervisor,

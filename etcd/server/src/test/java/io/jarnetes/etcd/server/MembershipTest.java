@@ -31,6 +31,7 @@ import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -127,6 +128,25 @@ class MembershipTest {
             assertThat(cluster.log(other))
                     .contains("\"msg\":\"removed member\"")
                     .contains("\"removed-remote-peer-id\"");
+        }
+    }
+
+    /** The member can't apply anything, so only the others' refusals tell it of its removal. */
+    @Test
+    void aMemberThatRemovesItselfAnswersEvenIfItNeverAppliesThat() throws Exception {
+        try (TestCluster cluster = lax(3)) {
+            int leaving = (cluster.leader() + 1) % 3;
+            long id = id(cluster, leaving);
+            CompletableFuture<Void> answered = new CompletableFuture<>();
+            cluster.server(leaving).member().onApply(_ -> answered.join());
+            try {
+                assertThat(await(cluster.clientOf(leaving).cluster().remove(id)).members())
+                        .hasSize(2)
+                        .noneMatch(member -> member.id() == id);
+            } finally {
+                answered.complete(null);
+            }
+            requireLeft(cluster, leaving);
         }
     }
 

@@ -200,7 +200,7 @@ public final class Backup {
         for (long id : before.removed()) {
             store.delete("/0/removed_members/" + Long.toHexString(id), true, true);
         }
-        new V2Membership(store, 0)
+        new V2Membership(store)
                 .change(
                         new ConfChange(
                                 0,

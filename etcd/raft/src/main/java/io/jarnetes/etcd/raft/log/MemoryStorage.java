@@ -27,6 +27,16 @@ public final class MemoryStorage implements Storage {
         return new InitialState(hardState, snapshot.metadata().confState());
     }
 
+    /**
+     * Replaces the configuration that a node starts with. This is for a state machine that is ahead
+     * of the snapshot: it must not apply again the conf changes that {@code state} includes.
+     */
+    public void setConfState(ConfState state) {
+        SnapshotMetadata at = snapshot.metadata();
+        snapshot =
+                new Snapshot(snapshot.data(), new SnapshotMetadata(state, at.index(), at.term()));
+    }
+
     /** Replaces the hard state. */
     public void setHardState(HardState state) {
         hardState = state;

@@ -5,42 +5,44 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.Request;
 import io.jarnetes.etcd.raft.message.ConfChange;
+import io.jarnetes.etcd.raft.message.ConfChangeType;
 import io.jarnetes.etcd.raft.message.ConfState;
 import io.jarnetes.etcd.raft.message.Entry;
+import io.jarnetes.etcd.raft.message.EntryType;
 import io.jarnetes.etcd.storage.backend.Bucket;
+import io.jarnetes.etcd.storage.backend.Meta;
 import io.jarnetes.etcd.storage.membership.MembershipException;
 import io.jarnetes.etcd.storage.v2store.V2Store;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Applies committed entries in order, each once. Entries up to the database's consistent index are
- * already applied; when they are replayed, they only change raft's configuration.
+ * already applied; when they are replayed, they only rebuild what the database lacks, such as the
+ * v2 store.
  */
 public final class Applier {
-    private static final byte[] CONF_STATE = "confState".getBytes(StandardCharsets.US_ASCII);
-
     private final Stores stores;
     private final ApplyEvents events;
     private final RequestApplier requests;
     private final MembershipApplier membership;
     private final AuthLog authLog;
+    private final Set<Long> madeChanges;
     private ConfState confState;
 
-    /**
-     * @param confState raft's configuration at the start
-     */
     public Applier(
             Stores stores,
             Quota quota,
             ApplyEvents events,
-            ConfState confState,
+            StartMembership start,
             ApplyRules rules,
             Log log) {
         this.stores = stores;
         this.events = events;
-        this.confState = confState;
+        this.confState = start.confState();
+        this.madeChanges = start.madeChanges();
         this.authLog = new AuthLog(log);
         this.requests = new RequestApplier(stores, quota, events, rules);
         this.membership = new MembershipApplier(stores, events, log);
@@ -84,8 +86,18 @@ public final class Applier {
         }
         if (fresh) {
             stores.backend().applied(entry.index(), entry.term());
+            if (addsLearner(entry)) {
+                // The verdict depends on --max-learners, which may differ after a restart. So it
+                // must be in the database before a client hears of it.
+                stores.commitAll();
+            }
             events.applied(entry);
         }
+    }
+
+    private static boolean addsLearner(Entry entry) {
+        return entry.type() == EntryType.CONF_CHANGE
+                && ConfChange.unmarshal(entry.data()).type() == ConfChangeType.ADD_LEARNER_NODE;
     }
 
     private void normal(Entry entry, boolean fresh) {
@@ -170,22 +182,22 @@ public final class Applier {
 
     private void confChange(Entry entry, boolean fresh) {
         ConfChange change = ConfChange.unmarshal(entry.data());
-        membership.changeV2(change);
-        MembershipException refusal = fresh ? membership.refusal(change) : null;
-        if (refusal != null || (!fresh && !membership.wasMade(change, confState))) {
-            events.applyConfChange(new ConfChange(change.id(), change.type(), 0, new byte[0]));
-            if (refusal != null) {
-                events.done(change.id(), ApplyResult.refused(refusal));
+        if (!fresh) {
+            // Raft has started with the configuration that resulted from this entry.
+            if (madeChanges.contains(entry.index())) {
+                membership.replay(change);
             }
             return;
         }
-        confState = events.applyConfChange(change);
-        if (fresh) {
-            stores.backend().put(Bucket.META, CONF_STATE, json(confState));
-            membership.apply(change);
-        } else {
-            membership.tell(change.type(), change.nodeId());
+        MembershipException refusal = membership.refusal(change);
+        if (refusal != null) {
+            events.applyConfChange(new ConfChange(change.id(), change.type(), 0, new byte[0]));
+            events.done(change.id(), ApplyResult.refused(refusal));
+            return;
         }
+        confState = events.applyConfChange(change);
+        stores.backend().put(Bucket.META, Meta.key(Meta.CONF_STATE), json(confState));
+        membership.apply(change);
         events.done(change.id(), ApplyResult.DONE);
     }
 

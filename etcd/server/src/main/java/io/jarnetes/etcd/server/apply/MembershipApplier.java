@@ -5,8 +5,6 @@ import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.Request;
 import io.jarnetes.etcd.proto.membershippb.ClusterMemberAttrSetRequest;
 import io.jarnetes.etcd.raft.message.ConfChange;
-import io.jarnetes.etcd.raft.message.ConfChangeType;
-import io.jarnetes.etcd.raft.message.ConfState;
 import io.jarnetes.etcd.storage.membership.DowngradeInfo;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.membership.MemberJson;
@@ -40,10 +38,7 @@ final class MembershipApplier {
         this.events = events;
         this.log = log;
         V2Store store = stores.v2();
-        v2 =
-                store == null
-                        ? null
-                        : new V2Membership(store, stores.cluster().roster().maxLearners());
+        v2 = store == null ? null : new V2Membership(store);
     }
 
     private RaftCluster cluster() {
@@ -61,35 +56,20 @@ final class MembershipApplier {
     }
 
     /**
-     * Makes the change in the v2 store. That store is only in memory, so it needs the replayed
-     * entries too.
+     * Replays a change that was made before the restart. The v2 store needs it because it is only
+     * in memory.
      */
-    void changeV2(ConfChange change) {
+    void replay(ConfChange change) {
         if (v2 != null) {
             v2.change(change);
         }
     }
 
-    /**
-     * For a replayed change that the database already includes: whether it was made or refused at
-     * that time. A promoted id was a learner then. An added id is a member now, or was removed
-     * later. For other kinds this doesn't matter, because refused ones don't affect raft's
-     * configuration.
-     *
-     * @param before raft's configuration before the change
-     */
-    boolean wasMade(ConfChange change, ConfState before) {
-        long id = change.nodeId();
-        return switch (change.type()) {
-            case ADD_NODE, ADD_LEARNER_NODE ->
-                    MemberJson.isPromote(change.context())
-                            ? before.learners().contains(id)
-                            : cluster().member(id) != null || cluster().isIdRemoved(id);
-            case REMOVE_NODE, UPDATE_NODE -> true;
-        };
-    }
-
+    /** Makes a change that has no {@link #refusal}. */
     void apply(ConfChange change) {
+        if (v2 != null) {
+            v2.change(change);
+        }
         long id = change.nodeId();
         switch (change.type()) {
             case ADD_NODE, ADD_LEARNER_NODE -> {
@@ -107,7 +87,7 @@ final class MembershipApplier {
                 note("updated member", "updated-remote-peer", id, urls, false);
             }
         }
-        tell(change.type(), id);
+        events.memberChanged(id, cluster().member(id));
     }
 
     private void remove(long id) {
@@ -149,14 +129,6 @@ final class MembershipApplier {
         }
         cluster().addMember(member);
         note("added member", "added-peer", member.id(), member.peerUrls(), member.learner());
-    }
-
-    /**
-     * Reports a member's present data. Also called for replayed entries, so that the transport
-     * learns its peers.
-     */
-    void tell(ConfChangeType type, long id) {
-        events.memberChanged(id, type == ConfChangeType.REMOVE_NODE ? null : cluster().member(id));
     }
 
     /** Applies a request about the membership; returns whether it was one. */

@@ -1,6 +1,7 @@
 package io.jarnetes.etcd.server.boot;
 
 import io.jarnetes.etcd.raft.log.MemoryStorage;
+import io.jarnetes.etcd.server.apply.StartMembership;
 import io.jarnetes.etcd.server.apply.Stores;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.snap.Snapshotter;
@@ -23,6 +24,7 @@ public record BootState(
         Wal wal,
         Snapshotter snapshotter,
         Stores stores,
+        StartMembership membership,
         long applied,
         SyncedIndex synced,
         List<Member> remotes) {}

@@ -53,7 +53,9 @@ public final class Bootstrap {
      */
     public BootState boot() {
         try {
-            return bootFromDisk();
+            BootState state = bootFromDisk();
+            state.storage().setConfState(state.membership().confState());
+            return state;
         } catch (RuntimeException | Error e) {
             giveUp(e);
             throw e;
@@ -97,7 +99,15 @@ public final class Bootstrap {
     private Snapshotter snapshotter() {
         Path snapDir = config.snapPath();
         disk.createDirectories(snapDir);
-        Snapshotter snapshotter = new Snapshotter(disk, snapDir);
+        Snapshotter snapshotter =
+                new Snapshotter(
+                        disk,
+                        snapDir,
+                        e ->
+                                log.warn(
+                                        "skipped a file among the snapshots",
+                                        "error",
+                                        e.getMessage()));
         for (String name : snapshotter.deleteLeftOvers()) {
             log.info("found orphan defragmentation or snapshot file; deleting", "path", name);
         }
@@ -143,6 +153,7 @@ public final class Bootstrap {
                 wal,
                 snapshotter,
                 stores,
+                MembershipRecovery.ofDatabase(stores.cluster()),
                 0,
                 opener.synced(),
                 List.of());
@@ -230,6 +241,7 @@ public final class Bootstrap {
                 wal,
                 snapshotter,
                 stores,
+                MembershipRecovery.ofDatabase(stores.cluster()),
                 0,
                 opener.synced(),
                 members.stream().filter(m -> m.id() != self.id()).toList());

@@ -3,7 +3,6 @@ package io.jarnetes.etcd.server.boot;
 import io.jarnetes.etcd.raft.log.MemoryStorage;
 import io.jarnetes.etcd.raft.message.ConfChange;
 import io.jarnetes.etcd.raft.message.ConfChangeType;
-import io.jarnetes.etcd.raft.message.ConfState;
 import io.jarnetes.etcd.raft.message.Entry;
 import io.jarnetes.etcd.raft.message.EntryType;
 import io.jarnetes.etcd.raft.message.HardState;
@@ -11,11 +10,10 @@ import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.membership.MemberJson;
+import io.jarnetes.etcd.storage.membership.Roster;
 import io.jarnetes.etcd.storage.wal.Wal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * {@code --force-new-cluster}: drops uncommitted entries, and appends committed entries that remove
@@ -33,25 +31,20 @@ final class ForceNewCluster {
     private ForceNewCluster() {}
 
     /**
+     * @param stored the members in the database
      * @param applied the database's last entry. The log may have a lower commit index, because a
      *     change of only the commit index isn't synced
      * @return the new commit index
      */
-    static long rewrite(MemoryStorage storage, Wal wal, long self, long applied) {
+    static long rewrite(MemoryStorage storage, Wal wal, long self, Roster stored, long applied) {
         HardState state = storage.hardState();
         long commit = Math.max(state.commit(), applied);
-        List<Entry> committed = new ArrayList<>();
-        if (commit >= storage.firstIndex()) {
-            committed.addAll(storage.entries(storage.firstIndex(), commit + 1, Long.MAX_VALUE));
+        Roster roster = stored;
+        if (commit > applied) {
+            roster = after(stored, storage.entries(applied + 1, commit + 1, Long.MAX_VALUE));
         }
-        List<ConfChange> changes =
-                committed.stream()
-                        .filter(entry -> entry.type() == EntryType.CONF_CHANGE)
-                        .map(entry -> ConfChange.unmarshal(entry.data()))
-                        .toList();
-        Map<Long, Boolean> learners = learners(storage.snapshot().metadata().confState(), changes);
-        Boolean learner = learners.remove(self);
-        if (learner == null && wasRemoved(self, changes)) {
+        Member own = roster.members().get(self);
+        if (roster.removed().contains(self)) {
             throw new BootException(
                     "--force-new-cluster: member "
                             + Ids.hex(self)
@@ -60,17 +53,20 @@ final class ForceNewCluster {
                             + " restore)");
         }
         List<Entry> added = new ArrayList<>();
-        if (learner == null) {
+        if (own == null) {
             Member first = new Member(self, "", UNKNOWN_PEER_URLS, List.of(), false);
             byte[] context = MemberJson.encodeContext(first, false);
             added.add(change(ConfChangeType.ADD_NODE, self, context, state.term(), commit + 1));
-        } else if (learner) {
+        } else if (own.learner()) {
             // If this member were a learner, the cluster would have no voter left.
             Member promoted = new Member(self, "", List.of(), List.of(), false);
             byte[] context = MemberJson.encodeContext(promoted, true);
             added.add(change(ConfChangeType.ADD_NODE, self, context, state.term(), commit + 1));
         }
-        for (long id : learners.keySet()) {
+        for (long id : roster.members().keySet()) {
+            if (id == self) {
+                continue;
+            }
             long index = commit + 1 + added.size();
             added.add(change(ConfChangeType.REMOVE_NODE, id, new byte[0], state.term(), index));
         }
@@ -82,31 +78,21 @@ final class ForceNewCluster {
         return end;
     }
 
-    private static boolean wasRemoved(long self, List<ConfChange> changes) {
-        return changes.stream()
-                .anyMatch(change ->
-                        change.type() == ConfChangeType.REMOVE_NODE && change.nodeId() == self);
-    }
-
     private static Entry change(
             ConfChangeType type, long id, byte[] context, long term, long index) {
         byte[] data = new ConfChange(0, type, id, context).marshal();
         return new Entry(EntryType.CONF_CHANGE, term, index, data);
     }
 
-    /** The ids of all members, and whether each is a learner. */
-    private static Map<Long, Boolean> learners(ConfState state, List<ConfChange> changes) {
-        Map<Long, Boolean> ids = new TreeMap<>(Long::compareUnsigned);
-        state.voters().forEach(id -> ids.put(id, false));
-        state.learners().forEach(id -> ids.put(id, true));
-        for (ConfChange change : changes) {
-            switch (change.type()) {
-                case ADD_NODE -> ids.put(change.nodeId(), false);
-                case ADD_LEARNER_NODE -> ids.put(change.nodeId(), true);
-                case REMOVE_NODE -> ids.remove(change.nodeId());
-                case UPDATE_NODE -> {}
+    /** The members once the applier has judged these entries. */
+    static Roster after(Roster stored, List<Entry> entries) {
+        Roster roster = stored;
+        for (Entry entry : entries) {
+            if (entry.type() == EntryType.CONF_CHANGE) {
+                ConfChange change = ConfChange.unmarshal(entry.data());
+                roster = roster.allows(change) ? roster.after(change) : roster;
             }
         }
-        return ids;
+        return roster;
     }
 }

@@ -9,12 +9,14 @@ import io.jarnetes.etcd.raft.message.Entry;
 import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.raft.message.Snapshot;
 import io.jarnetes.etcd.raft.message.SnapshotMetadata;
+import io.jarnetes.etcd.server.apply.StartMembership;
 import io.jarnetes.etcd.server.apply.Stores;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.disk.Disk;
+import io.jarnetes.etcd.storage.disk.DiskException;
 import io.jarnetes.etcd.storage.membership.V2Snapshot;
 import io.jarnetes.etcd.storage.membership.VersionNumbers;
 import io.jarnetes.etcd.storage.snap.Snapshotter;
@@ -55,11 +57,7 @@ final class Restart {
         Optional<Snapshot> file = snapshotter.loadNewestAvailable(recorded);
         Backend backend = backend(snapshotter, recorded);
         opened.add(backend::close);
-        Snapshot record = newest(recorded, backend);
-        // If the snapshot's file is missing, the log's record is enough, because the database also
-        // has the members.
-        Snapshot snapshot =
-                file.filter(f -> f.metadata().index() >= record.metadata().index()).orElse(record);
+        Snapshot snapshot = start(file.orElse(Snapshot.EMPTY), newest(recorded, backend));
         requireBackend(backend, snapshot);
         opener.defragmentIfWorthwhile(backend, log);
         Wal.Opened reopened =
@@ -77,15 +75,28 @@ final class Restart {
         }
         storage.setHardState(contents.hardState());
         storage.append(contents.entries());
-        requireLog(backend, storage);
-        long commit = contents.hardState().commit();
+        Stores stores = stores(backend, metadata, snapshot);
+        List<Entry> applied =
+                contents.entries().stream()
+                        .takeWhile(entry -> entry.index() <= backend.consistentIndex())
+                        .toList();
+        StartMembership membership =
+                backend.consistentIndex() > storage.lastIndex()
+                        ? new ShortLog(stores, storage, log)
+                                .skip(applied, reopened.wal(), snapshotter)
+                        : MembershipRecovery.recover(stores.cluster(), snapshot, applied, log);
+        long commit = storage.hardState().commit();
         if (config.cluster().forceNew()) {
-            long self = metadata.getNodeID();
             commit =
                     ForceNewCluster.rewrite(
-                            storage, reopened.wal(), self, backend.consistentIndex());
+                            storage,
+                            reopened.wal(),
+                            metadata.getNodeID(),
+                            stores.cluster().roster(),
+                            backend.consistentIndex());
+        } else {
+            Learners.requireAtMost(config.cluster().maxLearners(), stores.cluster().members());
         }
-        Stores stores = stores(backend, metadata, snapshot, contents.entries());
         log.info(
                 config.cluster().forceNew() ? "forcing restart member" : "restarting local member",
                 "cluster-id",
@@ -101,13 +112,48 @@ final class Restart {
                 reopened.wal(),
                 snapshotter,
                 stores,
-                snapshot.metadata().index(),
+                membership,
+                storage.snapshot().metadata().index(),
                 opener.synced(),
                 List.of());
     }
 
-    private Stores stores(
-            Backend backend, Metadata metadata, Snapshot snapshot, List<Entry> entries) {
+    /**
+     * The snapshot to start from. If the newest one's file is missing, the log's record is enough,
+     * because the database also has the members. But the v2 store is only in the files, so a member
+     * that keeps one starts from an older file, or from the beginning, if the log reaches back.
+     *
+     * @param file the newest snapshot that has a file; empty for none
+     */
+    private Snapshot start(Snapshot file, Snapshot record) {
+        if (file.metadata().index() >= record.metadata().index()) {
+            return file;
+        }
+        if (config.compatibility() != Compatibility.V3_5) {
+            return record;
+        }
+        if (leadsTo(file, record.metadata())) {
+            return file;
+        }
+        log.warn(
+                "the newest snapshot has no valid file, and the log doesn't reach back to an older one; keys of the API v2 are lost",
+                "snapshot-index",
+                record.metadata().index());
+        return record;
+    }
+
+    private boolean leadsTo(Snapshot older, SnapshotMetadata newer) {
+        try {
+            return Wal.read(disk, config.walPath(), WalSnapshot.of(older)).entries().stream()
+                    .anyMatch(entry ->
+                            entry.index() == newer.index() && entry.term() == newer.term());
+        } catch (DiskException _) {
+            // Its segments were purged, or a snapshot from the leader has left a gap.
+            return false;
+        }
+    }
+
+    private Stores stores(Backend backend, Metadata metadata, Snapshot snapshot) {
         Stores stores = opener.stores(backend, metadata.getClusterID(), metadata.getNodeID());
         requireVersion(stores.cluster().version());
         requireSchema(stores.storageVersion());
@@ -115,10 +161,6 @@ final class Restart {
             stores.cluster().complete(V2Snapshot.decode(snapshot.data()));
         }
         StoreOpener.recoverV2(stores, snapshot);
-        Learners.repair(stores, snapshot, entries, log);
-        if (!config.cluster().forceNew()) {
-            Learners.requireAtMost(config.cluster().maxLearners(), stores.cluster().members());
-        }
         return stores;
     }
 
@@ -177,18 +219,6 @@ final class Restart {
                             + ", but the log continues from a snapshot at entry "
                             + index
                             + ": db and wal belong to different members; restore from a snapshot");
-        }
-    }
-
-    private static void requireLog(Backend backend, MemoryStorage storage) {
-        if (backend.consistentIndex() > storage.lastIndex()) {
-            throw new BootException(
-                    "the database ends at entry "
-                            + backend.consistentIndex()
-                            + ", but the log at entry "
-                            + storage.lastIndex()
-                            + ": the log has lost entries; restore from a snapshot, or remove the"
-                            + " member and add it again");
         }
     }
 

@@ -33,7 +33,7 @@ final class V2Keys {
         if (use == V2Api.KEPT || use == V2Api.SERVED) {
             return;
         }
-        boolean stored = snapshot.data().length > 0 && V2Snapshot.holdsKeys(snapshot.data());
+        boolean stored = holdsKeys(snapshot);
         if (stored && use == V2Api.UNCHECKED) {
             log.warn(
                     "WARNING: --v2-deprecation=write-only-skip-check is enabled; v2 content detected, but validation check is being bypassed");
@@ -51,6 +51,15 @@ final class V2Keys {
                                 + ADVICE);
             }
         }
+    }
+
+    /** Whether the snapshot or the entries after it have any. */
+    static boolean exist(Snapshot snapshot, List<Entry> entries) {
+        return holdsKeys(snapshot) || entries.stream().anyMatch(V2Keys::changesKeys);
+    }
+
+    private static boolean holdsKeys(Snapshot snapshot) {
+        return snapshot.data().length > 0 && V2Snapshot.holdsKeys(snapshot.data());
     }
 
     private static boolean changesKeys(Entry entry) {

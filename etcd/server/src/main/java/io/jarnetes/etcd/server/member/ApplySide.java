@@ -104,7 +104,7 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
                         stores,
                         quota,
                         this,
-                        raft.confState(),
+                        boot.membership(),
                         config.compatibility().applyRules(),
                         log);
         driver = new ApplyDriver(stores, applier, applied, snapshots, raft);
@@ -152,6 +152,10 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
     /** Runs a function on the stores, on the apply thread between two pieces of work. */
     <T> CompletableFuture<T> ask(Function<Stores, T> work) {
         return loop.ask(() -> work.apply(stores));
+    }
+
+    KnownPeers peers() {
+        return peers;
     }
 
     /** Serves watchers that begin in the past without waiting for the next round. */

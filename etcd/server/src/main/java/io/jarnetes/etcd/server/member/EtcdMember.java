@@ -334,17 +334,23 @@ public final class EtcdMember {
         CompletableFuture<ApplyResult> future =
                 core.proposals().register(id, context.length, runtime.background());
         core.raft().proposeConfChange(new ConfChange(id, type, member, context));
-        return future.thenAccept(result -> {
-            log.info(
-                    "applied a configuration change through raft",
-                    "local-member-id",
-                    Ids.hex(memberId()),
-                    "raft-conf-change",
-                    type.toString(),
-                    "raft-conf-change-node-id",
-                    Ids.hex(member));
-            response(result);
-        });
+        CompletableFuture<Void> applied =
+                future.thenAccept(result -> {
+                    log.info(
+                            "applied a configuration change through raft",
+                            "local-member-id",
+                            Ids.hex(memberId()),
+                            "raft-conf-change",
+                            type.toString(),
+                            "raft-conf-change-node-id",
+                            Ids.hex(member));
+                    response(result);
+                });
+        // The others stop talking to a member as soon as they have removed it. So it may never get
+        // to apply its own removal, and only learn of it from their refusals.
+        return type == ConfChangeType.REMOVE_NODE && member == memberId()
+                ? applied.acceptEither(core.apply().peers().removed(), _ -> {})
+                : applied;
     }
 
     /** Raises an alarm of this member on all members. */

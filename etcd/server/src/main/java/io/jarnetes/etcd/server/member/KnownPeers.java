@@ -10,13 +10,14 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the transport's list of peers in step with the membership, and stops this member if it was
- * removed. Runs on the apply thread.
+ * removed. Runs on the apply thread, unless a method says otherwise.
  */
 final class KnownPeers {
     /** Upstream's delay between the removal of a member and its stop. */
@@ -32,8 +33,7 @@ final class KnownPeers {
 
     private @Nullable Transport transport;
 
-    /** This member was removed. */
-    private boolean leaving;
+    private final CompletableFuture<Void> removed = new CompletableFuture<>();
 
     KnownPeers(BootState boot, EtcdRuntime runtime, ServerMetrics metrics, Supervisor supervisor) {
         this.boot = boot;
@@ -49,6 +49,9 @@ final class KnownPeers {
     void begin(Transport network) {
         transport = network;
         addAll();
+        if (boot.stores().cluster().isIdRemoved(boot.memberId())) {
+            leaveSoon();
+        }
     }
 
     /** A snapshot has replaced the store. */
@@ -94,15 +97,20 @@ final class KnownPeers {
         }
     }
 
+    /** Completes when this member learns that it was removed. For any thread. */
+    CompletableFuture<Void> removed() {
+        return removed;
+    }
+
     /**
-     * Stops this member after a delay, so that it can still tell the others that its removal is
-     * committed. In a cluster of two, the remaining member couldn't find that out alone.
+     * Stops this member after a delay, so that it can still answer the client that removed it, and
+     * tell the others that its removal is committed. In a cluster of two, the remaining member
+     * couldn't find that out alone. For any thread.
      */
-    private void leaveSoon() {
-        if (leaving) {
+    void leaveSoon() {
+        if (!removed.complete(null)) {
             return;
         }
-        leaving = true;
         Runnable leave =
                 supervisor.vital(() -> {
                     throw new RemovedException();

@@ -7,7 +7,6 @@ import io.jarnetes.etcd.raft.message.MessageType;
 import io.jarnetes.etcd.server.metrics.Statistics;
 import io.jarnetes.etcd.server.peer.MemberRemovedException;
 import io.jarnetes.etcd.server.peer.PeerRaft;
-import java.util.function.Consumer;
 
 /**
  * Passes messages from other members, and events of the connections to them, to the raft thread.
@@ -15,15 +14,10 @@ import java.util.function.Consumer;
 public final class PeerMessages implements PeerRaft {
     private final EtcdMember member;
     private final Statistics statistics;
-    private final Consumer<Throwable> onFailure;
 
-    /**
-     * @param onFailure called when the others have removed this member
-     */
-    public PeerMessages(EtcdMember member, Statistics statistics, Consumer<Throwable> onFailure) {
+    public PeerMessages(EtcdMember member, Statistics statistics) {
         this.member = member;
         this.statistics = statistics;
-        this.onFailure = onFailure;
     }
 
     @Override
@@ -61,7 +55,7 @@ public final class PeerMessages implements PeerRaft {
 
     @Override
     public void removedFromCluster() {
-        onFailure.accept(new RemovedException());
+        member.core().apply().peers().leaveSoon();
     }
 
     @Override

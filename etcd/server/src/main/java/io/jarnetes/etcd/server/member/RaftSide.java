@@ -194,11 +194,6 @@ final class RaftSide implements DriverEvents, ApplyDriver.Raft {
         return reads;
     }
 
-    /** The configuration at the applied index. To be called before the thread starts. */
-    ConfState confState() {
-        return driver.node().confState();
-    }
-
     // Requests from clients and peers
 
     void propose(byte[] data) {

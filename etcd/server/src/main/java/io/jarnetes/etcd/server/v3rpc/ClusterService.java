@@ -92,7 +92,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
                             .thenApply(v ->
                                     MemberRemoveResponse.newBuilder()
                                             .setHeader(header())
-                                            .addAllMembers(messages())
+                                            .addAllMembers(messagesWithout(request.getID()))
                                             .build());
                 });
     }
@@ -131,6 +131,11 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
     private List<io.jarnetes.etcd.proto.etcdserverpb.Member> messages() {
         return member.stores().cluster().members().stream().map(ClusterService::message).toList();
+    }
+
+    /** A member that has removed itself may not have applied that. */
+    private List<io.jarnetes.etcd.proto.etcdserverpb.Member> messagesWithout(long id) {
+        return messages().stream().filter(m -> m.getID() != id).toList();
     }
 
     private static io.jarnetes.etcd.proto.etcdserverpb.Member message(Member m) {

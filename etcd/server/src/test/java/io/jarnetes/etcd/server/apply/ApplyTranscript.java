@@ -83,7 +83,7 @@ final class ApplyTranscript implements ApplyEvents {
     private void restart() {
         Stores now = Objects.requireNonNull(stores);
         Quota quota = new Quota(now, quotaBytes, rules);
-        applier = new Applier(now, quota, this, ConfState.EMPTY, rules, Log.none());
+        applier = new Applier(now, quota, this, StartMembership.NONE, rules, Log.none());
     }
 
     private void apply(String line) throws TextFormat.ParseException {

@@ -11,11 +11,16 @@ import io.jarnetes.etcd.raft.message.EntryType;
 import io.jarnetes.etcd.raft.message.HardState;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.storage.disk.Disk;
+import io.jarnetes.etcd.storage.membership.Member;
+import io.jarnetes.etcd.storage.membership.MemberJson;
+import io.jarnetes.etcd.storage.membership.Roster;
 import io.jarnetes.etcd.storage.wal.Wal;
 import io.jarnetes.etcd.storage.wal.WalOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,8 +33,16 @@ class ForceNewClusterTest {
     private final List<Entry> entries = new ArrayList<>();
 
     private void add(ConfChangeType type, long id) {
-        byte[] data = new ConfChange(0, type, id, new byte[0]).marshal();
+        boolean learner = type == ConfChangeType.ADD_LEARNER_NODE;
+        Member member = new Member(id, "", List.of("http://member-" + id), List.of(), learner);
+        byte[] data = new ConfChange(0, type, id, MemberJson.encode(member)).marshal();
         entries.add(new Entry(EntryType.CONF_CHANGE, TERM, entries.size() + 1, data));
+    }
+
+    /** The members of a database that has applied this many entries. */
+    private Roster stored(long applied) {
+        return ForceNewCluster.after(
+                new Roster(Map.of(), Set.of(), 1), entries.subList(0, (int) applied));
     }
 
     private void write(int count) {
@@ -45,7 +58,7 @@ class ForceNewClusterTest {
         try (Wal wal =
                 Wal.create(Disk.real(), dir.resolve("wal"), new byte[0], WalOptions.DEFAULTS)) {
             wal.save(state, entries);
-            return ForceNewCluster.rewrite(storage, wal, self, applied);
+            return ForceNewCluster.rewrite(storage, wal, self, stored(applied), applied);
         }
     }
 
@@ -82,6 +95,20 @@ class ForceNewClusterTest {
         add(ConfChangeType.ADD_LEARNER_NODE, 2);
         assertThat(rewrite(2, 2, 2)).isEqualTo(4);
         assertThat(changesFrom(3))
+                .extracting(ConfChange::type, ConfChange::nodeId)
+                .containsExactly(
+                        org.assertj.core.groups.Tuple.tuple(ConfChangeType.ADD_NODE, 2L),
+                        org.assertj.core.groups.Tuple.tuple(ConfChangeType.REMOVE_NODE, 1L));
+    }
+
+    @Test
+    void refusedAdditionsDoNotCount() {
+        add(ConfChangeType.ADD_NODE, 1);
+        add(ConfChangeType.ADD_LEARNER_NODE, 2);
+        add(ConfChangeType.ADD_NODE, 2);
+        add(ConfChangeType.ADD_LEARNER_NODE, 3);
+        assertThat(rewrite(4, 2, 2)).isEqualTo(6);
+        assertThat(changesFrom(5))
                 .extracting(ConfChange::type, ConfChange::nodeId)
                 .containsExactly(
                         org.assertj.core.groups.Tuple.tuple(ConfChangeType.ADD_NODE, 2L),

@@ -316,6 +316,6 @@ public final class RaftCluster {
     /** Builds the v2 store's JSON for a .snap file from the members and the version. */
     public byte[] v2SnapshotJson() {
         State now = state;
-        return V2Snapshot.of(now.members().values(), now.removed(), now.version()).encode();
+        return V2Snapshot.of(now.stored().values(), now.removed(), now.version()).encode();
     }
 }

@@ -2,8 +2,10 @@ package io.jarnetes.etcd.storage.membership;
 
 import io.jarnetes.etcd.raft.message.ConfChange;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The present and the removed members, which decide what membership changes are possible.
@@ -29,6 +31,51 @@ public record Roster(Map<Long, Member> members, Set<Long> removed, int maxLearne
             case REMOVE_NODE -> validateRemove(change.nodeId());
             case UPDATE_NODE -> validateUpdate(MemberJson.decode(change.context()));
         }
+    }
+
+    /** Whether {@link #validate} accepts the change. */
+    public boolean allows(ConfChange change) {
+        try {
+            validate(change);
+            return true;
+        } catch (MembershipException _) {
+            return false;
+        }
+    }
+
+    /** The roster after a change that it allows. */
+    public Roster after(ConfChange change) {
+        long id = change.nodeId();
+        Map<Long, Member> next = new TreeMap<>(Long::compareUnsigned);
+        next.putAll(members);
+        Set<Long> gone = new HashSet<>(removed);
+        switch (change.type()) {
+            case ADD_NODE, ADD_LEARNER_NODE ->
+                    next.put(
+                            id,
+                            MemberJson.isPromote(change.context())
+                                    ? known(id).promoted()
+                                    : MemberJson.decode(change.context()));
+            case REMOVE_NODE -> {
+                next.remove(id);
+                gone.add(id);
+            }
+            case UPDATE_NODE ->
+                    next.put(
+                            id,
+                            known(id).withPeerUrls(MemberJson.decode(change.context()).peerUrls()));
+        }
+        return new Roster(next, gone, maxLearners);
+    }
+
+    /** Whether the id belongs to a present or a removed member. */
+    public boolean knows(long id) {
+        return members.containsKey(id) || removed.contains(id);
+    }
+
+    /** The same members with another limit for learners. */
+    public Roster withMaxLearners(int limit) {
+        return new Roster(members, removed, limit);
     }
 
     /**

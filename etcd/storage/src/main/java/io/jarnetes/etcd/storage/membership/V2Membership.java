@@ -18,23 +18,19 @@ public final class V2Membership {
     static final String VERSION = "/0/version";
 
     private final V2Store store;
-    private final int maxLearners;
 
-    public V2Membership(V2Store store, int maxLearners) {
+    public V2Membership(V2Store store) {
         this.store = store;
-        this.maxLearners = maxLearners;
     }
 
     private static String path(long id) {
         return MEMBERS + "/" + Long.toHexString(id);
     }
 
-    /** Applies a change that Raft has committed, unless it is refused. */
+    /** Applies a change that the member has accepted, unless it doesn't fit this store. */
     public void change(ConfChange change) {
         V2Snapshot now = V2Snapshot.of(store);
-        try {
-            new Roster(now.byId(), now.removed(), maxLearners).validate(change);
-        } catch (MembershipException e) {
+        if (!new Roster(now.byId(), now.removed(), Integer.MAX_VALUE).allows(change)) {
             return;
         }
         long id = change.nodeId();

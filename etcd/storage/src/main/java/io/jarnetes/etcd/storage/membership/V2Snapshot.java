@@ -68,7 +68,7 @@ public record V2Snapshot(List<Member> members, Set<Long> removed, @Nullable Stri
     /** The v2 store's JSON. */
     public byte[] encode() {
         V2Store store = newStore();
-        V2Membership membership = new V2Membership(store, 0);
+        V2Membership membership = new V2Membership(store);
         for (Member member : members) {
             membership.add(member);
             if (member.started()) {

@@ -3,11 +3,13 @@ package io.jarnetes.etcd.storage.snap;
 import io.jarnetes.etcd.raft.message.Snapshot;
 import io.jarnetes.etcd.storage.disk.CorruptFileException;
 import io.jarnetes.etcd.storage.disk.Disk;
+import io.jarnetes.etcd.storage.disk.DiskException;
 import io.jarnetes.etcd.storage.disk.DiskFile;
 import io.jarnetes.etcd.storage.disk.OpenMode;
 import io.jarnetes.etcd.storage.wal.WalSnapshot;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +28,7 @@ public final class Snapshotter {
 
     private final Disk disk;
     private final Path directory;
-    private final Consumer<CorruptFileException> onBroken;
+    private final Consumer<DiskException> onBroken;
 
     /** Works in {@code directory}, which must exist. */
     public Snapshotter(Disk disk, Path directory) {
@@ -36,9 +38,10 @@ public final class Snapshotter {
     /**
      * Works in {@code directory}, which must exist.
      *
-     * @param onBroken called for each damaged file that was renamed, so that the member can log it
+     * @param onBroken called for each damaged file that was renamed, and each left-over that can't
+     *     be deleted, so that the member can log it
      */
-    public Snapshotter(Disk disk, Path directory, Consumer<CorruptFileException> onBroken) {
+    public Snapshotter(Disk disk, Path directory, Consumer<DiskException> onBroken) {
         this.disk = disk;
         this.directory = directory;
         this.onBroken = onBroken;
@@ -61,7 +64,7 @@ public final class Snapshotter {
         disk.syncDirectory(directory);
     }
 
-    /** The newest valid snapshot. Damaged files are renamed to {@code .broken}. */
+    /** The newest valid snapshot. Damaged and unreadable files are renamed to {@code .broken}. */
     public Optional<Snapshot> load() {
         return newest(_ -> true);
     }
@@ -83,7 +86,7 @@ public final class Snapshotter {
                 if (wanted.test(snapshot)) {
                     return Optional.of(snapshot);
                 }
-            } catch (CorruptFileException e) {
+            } catch (DiskException e) {
                 disk.rename(path, directory.resolve(name + ".broken"));
                 disk.syncDirectory(directory);
                 onBroken.accept(e);
@@ -160,12 +163,15 @@ public final class Snapshotter {
      * @return the names that were deleted
      */
     public List<String> releaseDatabases(long index) {
-        return deleteAll(name -> {
-            Matcher database = DATABASE.matcher(name);
-            return database.matches()
-                    && Long.compareUnsigned(Long.parseUnsignedLong(database.group(1), 16), index)
-                            < 0;
-        });
+        List<String> old = disk.list(directory).stream().filter(n -> isBefore(n, index)).toList();
+        old.forEach(name -> disk.delete(directory.resolve(name)));
+        return old;
+    }
+
+    private static boolean isBefore(String name, long index) {
+        Matcher database = DATABASE.matcher(name);
+        return database.matches()
+                && Long.compareUnsigned(Long.parseUnsignedLong(database.group(1), 16), index) < 0;
     }
 
     /**
@@ -176,12 +182,18 @@ public final class Snapshotter {
      * @return the names that were deleted
      */
     public List<String> deleteLeftOvers() {
-        return deleteAll(name -> name.startsWith("db.tmp") || name.startsWith("tmp"));
-    }
-
-    private List<String> deleteAll(Predicate<String> unwanted) {
-        List<String> deleted = disk.list(directory).stream().filter(unwanted).toList();
-        deleted.forEach(name -> disk.delete(directory.resolve(name)));
+        List<String> deleted = new ArrayList<>();
+        for (String name : disk.list(directory)) {
+            if (name.startsWith("db.tmp") || name.startsWith("tmp")) {
+                try {
+                    disk.delete(directory.resolve(name));
+                    deleted.add(name);
+                } catch (DiskException e) {
+                    // It only takes up space.
+                    onBroken.accept(e);
+                }
+            }
+        }
         return deleted;
     }
 

@@ -8,6 +8,7 @@ import io.jarnetes.etcd.raft.message.Snapshot;
 import io.jarnetes.etcd.raft.message.SnapshotMetadata;
 import io.jarnetes.etcd.storage.disk.CorruptFileException;
 import io.jarnetes.etcd.storage.disk.Disk;
+import io.jarnetes.etcd.storage.disk.DiskException;
 import io.jarnetes.etcd.storage.wal.WalSnapshot;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SnapshotterTest {
     @TempDir Path directory;
     private final Disk disk = Disk.real();
-    private final List<CorruptFileException> broken = new ArrayList<>();
+    private final List<DiskException> broken = new ArrayList<>();
 
     private static Snapshot snapshot(long term, long index) {
         return new Snapshot(

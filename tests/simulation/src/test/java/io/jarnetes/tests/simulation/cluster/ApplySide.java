@@ -1,7 +1,7 @@
 package io.jarnetes.tests.simulation.cluster;
 
 import io.jarnetes.base.log.Log;
-import io.jarnetes.etcd.raft.log.MemoryStorage;
+import io.jarnetes.etcd.proto.etcdserverpb.LeaseRevokeResponse;
 import io.jarnetes.etcd.raft.message.ConfChange;
 import io.jarnetes.etcd.raft.message.ConfChangeV2;
 import io.jarnetes.etcd.raft.message.ConfState;
@@ -20,11 +20,16 @@ import io.jarnetes.etcd.server.driver.AppliedWaits;
 import io.jarnetes.etcd.server.driver.ApplyDriver;
 import io.jarnetes.etcd.server.driver.RaftDriver;
 import io.jarnetes.etcd.server.driver.SnapshotSchedule;
+import io.jarnetes.etcd.storage.auth.AuthException;
+import io.jarnetes.etcd.storage.backend.Backend;
+import io.jarnetes.etcd.storage.lease.LeaseException;
+import io.jarnetes.etcd.storage.membership.MembershipException;
 import io.jarnetes.tests.simulation.cluster.checks.Command;
 import io.jarnetes.tests.simulation.cluster.checks.Happening;
 import io.jarnetes.tests.simulation.cluster.checks.Outcome;
 import io.jarnetes.tests.simulation.cluster.storage.Durable;
 import io.jarnetes.tests.simulation.cluster.storage.Machine;
+import io.jarnetes.tests.simulation.cluster.storage.Registers;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -51,7 +56,6 @@ final class ApplySide implements ApplyEvents {
     private final Member member;
     private final World world;
     private final Durable durable;
-    private final MemoryStorage storage;
     private final RaftDriver driver;
     private final AppliedWaits applied;
     private final ArrayDeque<Runnable> queue = new ArrayDeque<>();
@@ -73,14 +77,12 @@ final class ApplySide implements ApplyEvents {
         this.world = world;
         this.durable = durable;
         this.driver = driver;
-        storage = boot.storage();
-        SnapshotMetadata snapshot = storage.snapshot().metadata();
+        SnapshotMetadata snapshot = boot.storage().snapshot().metadata();
         applied = new AppliedWaits(snapshot.index());
-        machine = new Machine(member.id(), boot.database(), driver::syncedIndex);
+        machine = boot.machine();
         Stores stores = machine.stores();
         Quota none = new Quota(stores, -1, ApplyRules.V3_6);
-        applier =
-                new Applier(stores, none, this, snapshot.confState(), ApplyRules.V3_6, Log.none());
+        applier = new Applier(stores, none, this, boot.membership(), ApplyRules.V3_6, Log.none());
         SnapshotSchedule schedule =
                 new SnapshotSchedule(
                         world.profile().snapshotEntries(),
@@ -88,31 +90,18 @@ final class ApplySide implements ApplyEvents {
                         snapshot.index(),
                         Log.none());
         applying = new ApplyDriver(stores, applier, applied, schedule, raft);
-        checkStart(snapshot.index(), snapshot.confState());
+        checkState(boot.membership().confState());
     }
 
-    private void checkStart(long snapshotAt, ConfState confState) {
-        if (machine.index() < snapshotAt) {
-            throw new AssertionError(
-                    member.id()
-                            + " starts at snapshot "
-                            + snapshotAt
-                            + " with a database at "
-                            + machine.index());
-        }
-        if (machine.index() > storage.lastIndex()) {
-            throw new AssertionError(
-                    member.id()
-                            + " has a database at "
-                            + machine.index()
-                            + ", and a log that ends at "
-                            + storage.lastIndex());
-        }
-        if (snapshotAt > 0) {
-            world.invariants().configuredBy(member.id(), snapshotAt, confState);
-        }
-        if (machine.index() > 0) {
-            world.invariants().reaches(member.id(), machine.index(), machine.stateHash());
+    /** Checks what the member continues from, after its start or a leader's snapshot. */
+    private void checkState(ConfState confState) {
+        long index = machine.index();
+        if (index > 0) {
+            world.invariants().configuredBy(member.id(), index, confState);
+            world.invariants().reaches(member.id(), index, machine.stateHash());
+            world.invariants()
+                    .ledger()
+                    .has(member.id(), index, Registers.describe(machine.stores()));
         }
     }
 
@@ -172,9 +161,10 @@ final class ApplySide implements ApplyEvents {
         if (!durable.takeReceived(index)) {
             throw new AssertionError("snapshot " + index + " came without its database");
         }
+        Backend old = machine.stores().backend();
         machine.restore(durable.database());
-        world.invariants().configuredBy(member.id(), index, snapshot.metadata().confState());
-        world.invariants().reaches(member.id(), machine.index(), machine.stateHash());
+        world.sabotage().restored(machine.stores(), old);
+        checkState(snapshot.metadata().confState());
         world.tally().count(Happening.SNAPSHOT_INSTALLED);
         applying.restored(snapshot.metadata());
     }
@@ -219,12 +209,18 @@ final class ApplySide implements ApplyEvents {
 
     private void reconfigure(Entry entry) {
         ConfState before = applier.confState();
-        // An initial member begins with the configuration of all initial members. During the
-        // replay after a restart, it applies them one by one.
+        // An initial member begins with the configuration of all initial members.
         boolean founding = isFounding();
+        boolean replayed = entry.index() <= machine.index();
         applyChecked(List.of(entry.type() == EntryType.CONF_CHANGE ? entry : applyJoint(entry)));
         ConfState after = applier.confState();
-        if (!founding) {
+        if (replayed) {
+            checkState(after);
+            // Like a real member, it stops if it had applied its removal before the restart.
+            if (machine.stores().cluster().isIdRemoved(member.id()) && !isIn(after)) {
+                member.learnsOfItsRemoval();
+            }
+        } else if (!founding) {
             if (world.invariants().configures(member.id(), entry.index(), after)) {
                 world.tally().changed(before, after, driver.node().softState().lead());
             }
@@ -242,9 +238,10 @@ final class ApplySide implements ApplyEvents {
         ConfChangeV2 change = ConfChangeV2.of(entry);
         if (entry.index() > machine.index()) {
             ConfChanges.store(change, machine.stores().cluster());
-        }
-        if (!world.sabotage().dropsConfChange(member.id())) {
-            applier.restored(driver.node().applyConfChange(change));
+            record(entry.index(), null);
+            if (!world.sabotage().dropsConfChange(member.id())) {
+                applier.restored(driver.node().applyConfChange(change));
+            }
         }
         return new Entry(EntryType.NORMAL, entry.term(), entry.index(), Entry.NO_DATA);
     }
@@ -285,20 +282,30 @@ final class ApplySide implements ApplyEvents {
 
     @Override
     public void done(long requestId, ApplyResult result) {
-        if (requestId == ConfChanges.REQUEST_ID) {
-            if (result.failure() != null) {
-                world.tally().count(Happening.CHANGE_REFUSED);
-            }
-            return;
-        }
         // The database's index moves on after this call.
         long index = machine.index() + 1;
+        RuntimeException refusal = result.failure();
+        if (requestId == ConfChanges.REQUEST_ID) {
+            record(index, refusal);
+            return;
+        }
         Command command = world.invariants().command(index);
         if (command == null || command.id() != requestId) {
             throw new AssertionError(
                     member.id() + " answers request " + requestId + " instead of " + command);
         }
+        if (refusal != null) {
+            world.sabotage().refused(command, machine.stores());
+        }
+        // Most compactions are refused, and the hash of the keys checks those.
+        if (command instanceof Command.Admin
+                || (refusal != null && !(command instanceof Command.Compact))) {
+            record(index, refusal);
+        }
         Outcome outcome = machine.applied(command, result);
+        if (outcome.changed() && result.response() instanceof LeaseRevokeResponse) {
+            world.tally().count(Happening.LEASED_KEYS_DELETED);
+        }
         Outcome expected = world.invariants().outcome(index);
         if (!outcome.equals(expected)) {
             throw new AssertionError(
@@ -312,6 +319,23 @@ final class ApplySide implements ApplyEvents {
         }
     }
 
+    private void record(long index, @Nullable RuntimeException refusal) {
+        String reason = refusal == null ? null : refusal.getMessage();
+        String state = Registers.describe(machine.stores());
+        world.invariants().ledger().applied(member.id(), index, reason, state);
+        switch (refusal) {
+            case null -> {
+                if (machine.stores().auth().isAuthEnabled()) {
+                    world.tally().count(Happening.AUTH_ENABLED);
+                }
+            }
+            case MembershipException _ -> world.tally().count(Happening.CHANGE_REFUSED);
+            case AuthException _ -> world.tally().count(Happening.AUTH_REFUSED);
+            case LeaseException _ -> world.tally().count(Happening.LEASE_REFUSED);
+            default -> world.tally().count(Happening.ALARM_REFUSED);
+        }
+    }
+
     @Override
     public void outOfSpace(long requestId, ApplyResult result) {
         throw new AssertionError(member.id() + " is out of space, but has no quota");
@@ -319,7 +343,7 @@ final class ApplySide implements ApplyEvents {
 
     @Override
     public void termBegun() {
-        // There are no leases to take over.
+        // Leases don't expire here; the administrator revokes them.
     }
 
     @Override

@@ -25,7 +25,7 @@ final class Client {
         private final Cluster cluster;
         private final ArrayDeque<Once> open = new ArrayDeque<>();
         private boolean waits;
-        private int commands;
+        private int commands = Command.Admin.MOST;
         private int clients;
 
         Workload(World world, Cluster cluster) {
@@ -130,7 +130,7 @@ final class Client {
                             new Action.Put(both.second(), both.value()));
             case Command.Delete delete -> List.of(new Action.Delete(delete.key()));
             case Command.Cas cas -> List.of(new Action.Cas(cas.key(), cas.expected(), cas.value()));
-            case Command.Compact compact -> List.of();
+            case Command.Compact _, Command.Admin _ -> List.of();
         };
     }
 
@@ -151,6 +151,10 @@ final class Client {
                         answer ->
                                 once.answered(() -> {
                                     load.realTime.writeEnded(floor, answer.index());
+                                    if (answer.outcome().refused()) {
+                                        calls.forEach(History.Call::failed);
+                                        return;
+                                    }
                                     boolean plain =
                                             !(command instanceof Command.Delete)
                                                     && !(command instanceof Command.Cas);

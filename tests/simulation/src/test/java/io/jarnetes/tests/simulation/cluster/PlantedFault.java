@@ -1,15 +1,25 @@
 package io.jarnetes.tests.simulation.cluster;
 
+import io.jarnetes.etcd.raft.message.ConfChange;
+import io.jarnetes.etcd.raft.message.ConfChangeType;
+import io.jarnetes.etcd.raft.message.ConfState;
 import io.jarnetes.etcd.raft.message.Entry;
+import io.jarnetes.etcd.raft.message.EntryType;
 import io.jarnetes.etcd.raft.message.HardState;
 import io.jarnetes.etcd.raft.message.Snapshot;
+import io.jarnetes.etcd.server.apply.Stores;
 import io.jarnetes.etcd.server.driver.DurableLog;
+import io.jarnetes.etcd.storage.alarm.AlarmStore;
+import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.tests.simulation.cluster.PatchedClasses.Patch;
+import io.jarnetes.tests.simulation.cluster.checks.Command;
 import io.jarnetes.tests.simulation.cluster.storage.UnsyncedDisk;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
@@ -82,6 +92,76 @@ enum PlantedFault {
                 @Override
                 boolean dropsConfChange(long member) {
                     return member == 1;
+                }
+            };
+        }
+    },
+
+    /** A restart takes every addition of a known id as made, and so gives a learner a vote. */
+    REPLAY_REFUSED_ADDITION {
+        @Override
+        Sabotage sabotage() {
+            return new Sabotage() {
+                @Override
+                ConfState startsWith(ConfState recovered, List<Entry> replayed) {
+                    Set<Long> voters = new TreeSet<>(recovered.voters());
+                    replayed.stream()
+                            .filter(entry -> entry.type() == EntryType.CONF_CHANGE)
+                            .map(entry -> ConfChange.unmarshal(entry.data()))
+                            .filter(change -> change.type() == ConfChangeType.ADD_NODE)
+                            .map(ConfChange::nodeId)
+                            .filter(recovered.learners()::contains)
+                            .forEach(voters::add);
+                    List<Long> learners =
+                            recovered.learners().stream()
+                                    .filter(id -> !voters.contains(id))
+                                    .toList();
+                    return new ConfState(
+                            List.copyOf(voters), learners, List.of(), List.of(), false);
+                }
+            };
+        }
+    },
+
+    /** On all members alike, a refused grant of a lease that exists changes its stored time. */
+    REFUSED_GRANT_IS_STORED {
+        @Override
+        Sabotage sabotage() {
+            return new Sabotage() {
+                @Override
+                void refused(Command command, Stores stores) {
+                    if (command instanceof Command.Admin admin && admin.request().hasLeaseGrant()) {
+                        var grant = admin.request().getLeaseGrant();
+                        stores.lessor().checkpoint(grant.getID(), grant.getTTL());
+                    }
+                }
+            };
+        }
+    },
+
+    /** A member keeps its own users and roles when it installs a leader's snapshot. */
+    SNAPSHOT_KEEPS_USERS {
+        @Override
+        Sabotage sabotage() {
+            return new Sabotage() {
+                @Override
+                void restored(Stores stores, Backend old) {
+                    stores.auth().restore(old);
+                }
+            };
+        }
+    },
+
+    /** A member forgets the alarms when it installs a leader's snapshot. */
+    SNAPSHOT_CLEARS_ALARMS {
+        @Override
+        Sabotage sabotage() {
+            return new Sabotage() {
+                @Override
+                void restored(Stores stores, Backend old) {
+                    AlarmStore alarms = stores.alarms();
+                    alarms.get(AlarmStore.AlarmType.NONE)
+                            .forEach(alarm -> alarms.deactivate(alarm.memberId(), alarm.type()));
                 }
             };
         }

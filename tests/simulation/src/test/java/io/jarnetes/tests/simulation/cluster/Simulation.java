@@ -16,6 +16,7 @@ import java.util.stream.LongStream;
 final class Simulation {
     private static final long TROUBLE_MICROS = Timeline.millis(40_000);
     private static final long PEACE_MICROS = Timeline.millis(20_000);
+    private static final long ELECTION_MICROS = Timeline.millis(5_000);
 
     private final Trace trace = new Trace();
     private final Timeline timeline = new Timeline(trace);
@@ -45,6 +46,7 @@ final class Simulation {
             watcher.start();
             watchers.add(watcher);
         }
+        new Administrator(world, cluster).start();
         troubles = new Troubles(world, cluster);
         troubles.start();
     }
@@ -62,6 +64,10 @@ final class Simulation {
         long promised = load.realTime.promised();
         long revision = invariants.model().revision();
         runUntil(TROUBLE_MICROS + PEACE_MICROS);
+        if (cluster.leader() == null) {
+            // Disks still stall, so a leader may have stepped down just now.
+            runUntil(TROUBLE_MICROS + PEACE_MICROS + ELECTION_MICROS);
+        }
         boolean healed = cluster.leader() != null || !mayElectForLong();
         if (healed) {
             checkPeace(promised);

@@ -15,8 +15,12 @@ final class Troubles {
     /** How many members may join during a run. */
     private static final int MOST_NEWCOMERS = 6;
 
+    /** An id that no member ever has. */
+    private static final long UNKNOWN = 100;
+
     private static final int TRANSFER_MILLIS = 10_000;
     private static final int DISCONNECT_MILLIS = 10_000;
+    private static final int CARELESS_MILLIS = 8000;
     private static final int SETTLE_MILLIS = 3000;
 
     private final World world;
@@ -34,6 +38,8 @@ final class Troubles {
         every(profile.cutMillis(), this::cut);
         every(profile.crashMillis(), this::crash);
         every(profile.changeMillis(), this::changeMembers);
+        every(profile.changeMillis(), this::changeCarelessly);
+        every(CARELESS_MILLIS, this::changeCarelessly);
         every(profile.freezeMillis(), () -> cluster.anyone().freeze());
         every(TRANSFER_MILLIS, this::transfer);
         every(DISCONNECT_MILLIS, this::disconnect);
@@ -141,10 +147,6 @@ final class Troubles {
             ConfChange change =
                     promote ? ConfChanges.promote(learner) : ConfChanges.remove(learner);
             leader.with(life -> life.change(change));
-        } else if (random.nextInt(8) == 0) {
-            // Most of these are refused, and must be refused again in the replay after a restart.
-            ConfChange change = ConfChanges.promote(cluster.anyone().id());
-            leader.with(life -> life.change(change));
         } else if (large && random.nextBoolean()) {
             long victim = oneOf(conf.voters());
             leader.with(life -> life.change(ConfChanges.remove(victim)));
@@ -156,6 +158,35 @@ final class Troubles {
             ConfChange change = ConfChanges.add(cluster.join(), random.nextBoolean());
             leader.with(life -> life.change(change));
         }
+    }
+
+    /**
+     * Proposes a change that is mostly refused, and harmless if it isn't. It often has the id of an
+     * earlier or a later change, as two additions of one URL within a second have.
+     */
+    private void changeCarelessly() {
+        Member through = cluster.anyone();
+        ConfState conf = through.confState();
+        if (conf == null || conf.voters().isEmpty() || !conf.votersOutgoing().isEmpty()) {
+            return;
+        }
+        long any = cluster.anyone().id();
+        long voter = oneOf(conf.voters());
+        long learner = conf.learners().isEmpty() ? voter : oneOf(conf.learners());
+        long next = cluster.members().size() + 1L;
+        ConfChange change =
+                switch (random.nextInt(9)) {
+                    case 0 -> ConfChanges.add(learner, false);
+                    case 1 -> ConfChanges.add(any, false);
+                    case 2 -> ConfChanges.add(any, true);
+                    case 3 -> ConfChanges.add(any, true, voter);
+                    case 4 -> ConfChanges.promote(any);
+                    case 5 -> ConfChanges.promote(next);
+                    case 6 -> ConfChanges.remove(UNKNOWN);
+                    case 7 -> ConfChanges.update(any, voter);
+                    default -> ConfChanges.update(any, UNKNOWN + random.nextInt(2));
+                };
+        through.with(life -> life.change(change));
     }
 
     private long oneOf(List<Long> ids) {

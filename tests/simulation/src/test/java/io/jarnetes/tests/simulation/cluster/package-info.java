@@ -11,11 +11,11 @@
  *
  * <p>These parts are simulated instead of using the shipped code: the threads and the communication
  * between them ({@link io.jarnetes.tests.simulation.cluster.Member}, {@link
- * io.jarnetes.tests.simulation.cluster.Life}), the start, the transport, and the database's file,
- * whose torn commits are tested in the package {@code crash}. Clients use no leases, alarms or
- * authentication. Faults are planted from here, by {@link
- * io.jarnetes.tests.simulation.cluster.PlantedFault}; one of them by patching a class when it is
- * loaded. The events of all runs are counted, see {@link
+ * io.jarnetes.tests.simulation.cluster.Life}), the start except for its recovery of the membership,
+ * the transport, and the database's file, whose torn commits are tested in the package {@code
+ * crash}. Leases don't expire, and nobody logs in: requests name their user. Faults are planted
+ * from here, by {@link io.jarnetes.tests.simulation.cluster.PlantedFault}; one of them by patching
+ * a class when it is loaded. The events of all runs are counted, see {@link
  * io.jarnetes.tests.simulation.cluster.checks.Happening}: the tests require that each of them
  * happens.
  */

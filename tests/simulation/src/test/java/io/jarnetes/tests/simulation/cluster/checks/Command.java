@@ -32,6 +32,25 @@ public sealed interface Command {
     /** Compacts everything below a revision. */
     record Compact(int id, long revision) implements Command {}
 
+    /**
+     * A request about users, roles, leases or alarms, or one of a user who may lack permission. It
+     * changes no keys but {@link #LEASED_KEYS}.
+     */
+    record Admin(int id, InternalRaftRequest request) implements Command {
+        /** Their numbers are below this one, and those of all other commands above it. */
+        public static final int MOST = 1000;
+
+        public static final List<String> LEASED_KEYS = List.of("leased0", "leased1");
+    }
+
+    /** The header of a request of root, whose login never gets too old. */
+    static RequestHeader.Builder asRoot(int id) {
+        return RequestHeader.newBuilder()
+                .setID(id)
+                .setUsername("root")
+                .setAuthRevision(Long.MAX_VALUE);
+    }
+
     /** The keys that it may change. */
     default List<String> keys() {
         return switch (this) {
@@ -40,13 +59,13 @@ public sealed interface Command {
             case Delete delete -> List.of(delete.key);
             case Cas cas -> List.of(cas.key);
             case Compact compact -> List.of();
+            case Admin admin -> Admin.LEASED_KEYS;
         };
     }
 
     /** The data of the entry that a real member would propose. */
     default byte[] encode() {
-        var request =
-                InternalRaftRequest.newBuilder().setHeader(RequestHeader.newBuilder().setID(id()));
+        var request = InternalRaftRequest.newBuilder().setHeader(asRoot(id()));
         switch (this) {
             case Put put -> request.setPut(put(put.key, put.value).getRequestPut());
             case Both both ->
@@ -65,6 +84,7 @@ public sealed interface Command {
             case Compact compact ->
                     request.setCompaction(
                             CompactionRequest.newBuilder().setRevision(compact.revision));
+            case Admin admin -> request = admin.request.toBuilder();
         }
         return request.build().toByteArray();
     }
@@ -96,6 +116,9 @@ public sealed interface Command {
 
     private static Command of(InternalRaftRequest request) {
         int id = (int) request.getHeader().getID();
+        if (id < Admin.MOST) {
+            return new Admin(id, request);
+        }
         if (request.hasCompaction()) {
             return new Compact(id, request.getCompaction().getRevision());
         }

@@ -48,6 +48,8 @@ public enum Happening {
     LEADER_REMOVED,
     /** The applier refused a committed membership change. */
     CHANGE_REFUSED,
+    /** A member that restarted had a refused membership change among its replayed entries. */
+    REFUSED_CHANGE_REPLAYED,
     /** A member was replaced in one step, by joint consensus. */
     JOINT_CHANGE,
     LEADER_TRANSFERRED,
@@ -58,6 +60,15 @@ public enum Happening {
     ENTRIES_REPLACED,
     SNAPSHOT_INSTALLED,
     SNAPSHOT_FAILED,
+
+    AUTH_ENABLED,
+    /** A request was refused because of users, roles or permissions. */
+    AUTH_REFUSED,
+    LEASE_REFUSED,
+    /** A lease was revoked together with keys. */
+    LEASED_KEYS_DELETED,
+    /** An alarm stopped a request. */
+    ALARM_REFUSED,
 
     WATCH_RESUMED,
     /** A watcher was told that the revision it needs is compacted. */

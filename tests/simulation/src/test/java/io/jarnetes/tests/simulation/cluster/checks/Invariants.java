@@ -22,6 +22,7 @@ public final class Invariants {
 
     private final Trace trace;
     private final Model model = new Model();
+    private final Ledger ledger = new Ledger();
     private final LogChains chains;
 
     /** The committed command at each index from 1, null for none; the next list has its outcome. */
@@ -74,6 +75,10 @@ public final class Invariants {
 
     public Model model() {
         return model;
+    }
+
+    public Ledger ledger() {
+        return ledger;
     }
 
     public int leaderCount() {
@@ -208,7 +213,7 @@ public final class Invariants {
 
     private Outcome first(long index, @Nullable Command command) {
         if (command == null) {
-            return new Outcome(model.revision(), false);
+            return new Outcome(model.revision(), false, false);
         }
         if (commands.get(command.id())) {
             throw new AssertionError("command " + command + " is committed again at " + index);
@@ -241,13 +246,19 @@ public final class Invariants {
         return first == null;
     }
 
-    /** Checks that a snapshot has the configuration of its index. */
+    /** The configuration at an index; null if it is still that of the initial members. */
+    public @Nullable ConfState configuration(long index) {
+        Map.Entry<Long, ConfState> last = configurations.floorEntry(index);
+        return last == null ? null : last.getValue();
+    }
+
+    /** Checks that a snapshot, or a member that starts, has the configuration of its index. */
     public void configuredBy(long member, long index, ConfState conf) {
         Map.Entry<Long, ConfState> last = configurations.floorEntry(index);
         if (last != null && !last.getValue().equals(conf)) {
             throw new AssertionError(
                     member
-                            + " has a snapshot at "
+                            + " continues from "
                             + index
                             + " with "
                             + conf

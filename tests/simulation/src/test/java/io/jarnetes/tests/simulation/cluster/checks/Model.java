@@ -1,7 +1,17 @@
 package io.jarnetes.tests.simulation.cluster.checks;
 
+import io.jarnetes.etcd.proto.etcdserverpb.AlarmMember;
+import io.jarnetes.etcd.proto.etcdserverpb.AlarmRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.AlarmType;
+import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.LeaseGrantRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
+import io.jarnetes.etcd.storage.lease.Lessor;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -21,13 +31,23 @@ public final class Model {
     /** The position in {@code changes} at which each revision begins. */
     private final Longs begins = new Longs();
 
+    private final Set<AlarmMember> alarms = new LinkedHashSet<>();
+    private final Set<Long> leases = new HashSet<>();
+
+    /** The lease of each key that has one. */
+    private final TreeMap<String, Long> attached = new TreeMap<>();
+
     private long revision = 1;
     private long compacted = -1;
     private long content;
 
     Outcome apply(Command command) {
+        if (!(command instanceof Command.Admin) && isStopped(command)) {
+            return new Outcome(revision, false, !(command instanceof Command.Compact));
+        }
         int before = changes.size();
         switch (command) {
+            case Command.Admin admin -> administer(admin.request());
             case Command.Put put -> put(put.key(), put.value());
             case Command.Both both -> {
                 put(both.first(), both.value());
@@ -51,7 +71,60 @@ public final class Model {
             revision++;
             begins.set(revision, before);
         }
-        return new Outcome(revision, changed);
+        return new Outcome(revision, changed, false);
+    }
+
+    private boolean isStopped(Command command) {
+        boolean frees = command instanceof Command.Delete || command instanceof Command.Compact;
+        return frees ? isCorrupt() : !alarms.isEmpty();
+    }
+
+    private boolean isCorrupt() {
+        return alarms.stream().anyMatch(alarm -> alarm.getAlarm() == AlarmType.CORRUPT);
+    }
+
+    /** Follows alarms and leases, which decide about keys. Root sends all these requests. */
+    private void administer(InternalRaftRequest request) {
+        if (request.hasAlarm()) {
+            alarm(request.getAlarm());
+        } else if (request.hasLeaseGrant()) {
+            LeaseGrantRequest grant = request.getLeaseGrant();
+            if (alarms.isEmpty() && grant.getTTL() <= Lessor.MAX_LEASE_TTL_SECONDS) {
+                leases.add(grant.getID());
+            }
+        } else if (request.hasLeaseRevoke()) {
+            long lease = request.getLeaseRevoke().getID();
+            if (!isCorrupt() && leases.remove(lease)) {
+                attached.entrySet().stream()
+                        .filter(key -> key.getValue() == lease)
+                        .forEach(key -> remove(key.getKey()));
+                attached.values().removeIf(id -> id == lease);
+            }
+        } else if (request.hasPut()) {
+            PutRequest put = request.getPut();
+            if (alarms.isEmpty() && leases.contains(put.getLease())) {
+                put(put.getKey().toStringUtf8(), put.getValue().toStringUtf8());
+                attached.put(put.getKey().toStringUtf8(), put.getLease());
+            }
+        }
+    }
+
+    private void alarm(AlarmRequest request) {
+        AlarmMember alarm =
+                AlarmMember.newBuilder()
+                        .setMemberID(request.getMemberID())
+                        .setAlarm(request.getAlarm())
+                        .build();
+        if (request.getAction() == AlarmRequest.AlarmAction.ACTIVATE) {
+            alarms.add(alarm);
+        } else {
+            alarms.remove(alarm);
+        }
+    }
+
+    /** The active alarms. */
+    public List<AlarmMember> alarms() {
+        return List.copyOf(alarms);
     }
 
     private void put(String key, String value) {

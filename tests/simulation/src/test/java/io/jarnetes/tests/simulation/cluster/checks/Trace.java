@@ -18,7 +18,7 @@ public final class Trace {
     }
 
     /** Combines a hash with the next value (the finalizer of MurmurHash3). */
-    static long mix(long before, long value) {
+    public static long mix(long before, long value) {
         long h = (before ^ value) * 0x9E3779B97F4A7C15L + 0x632BE59BD9B4E019L;
         h = (h ^ (h >>> 33)) * 0xFF51AFD7ED558CCDL;
         h = (h ^ (h >>> 33)) * 0xC4CEB9FE1A85EC53L;

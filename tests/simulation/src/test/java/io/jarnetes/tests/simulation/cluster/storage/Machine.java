@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** A member's state machine: the real stores on the real backend, and a hash of their keys. */
 public final class Machine {
     private static final int COMMIT_BATCH = 10_000;
-    private static final int MAX_LEARNERS = 2;
+    private static final int MAX_LEARNERS = 1;
 
     private final BackendOptions options;
     private final Stores stores;
@@ -95,16 +95,21 @@ public final class Machine {
 
     /** Updates the hash after a command, and returns the outcome that its client is told. */
     public Outcome applied(Command command, ApplyResult result) {
+        long before = content;
         command.keys().forEach(this::note);
-        if (command instanceof Command.Compact) {
-            // The hash shows whether it was refused.
-            return new Outcome(mvcc.revision(), false);
+        if (command instanceof Command.Compact || command instanceof Command.Admin) {
+            // The hash and the ledger show whether it was refused.
+            return new Outcome(mvcc.revision(), content != before, false);
+        }
+        if (result.failure() != null) {
+            return new Outcome(mvcc.revision(), false, true);
         }
         return switch (result.response()) {
-            case PutResponse put -> new Outcome(put.getHeader().getRevision(), true);
-            case TxnResponse txn -> new Outcome(txn.getHeader().getRevision(), txn.getSucceeded());
+            case PutResponse put -> new Outcome(put.getHeader().getRevision(), true, false);
+            case TxnResponse txn ->
+                    new Outcome(txn.getHeader().getRevision(), txn.getSucceeded(), false);
             case DeleteRangeResponse delete ->
-                    new Outcome(delete.getHeader().getRevision(), delete.getDeleted() > 0);
+                    new Outcome(delete.getHeader().getRevision(), delete.getDeleted() > 0, false);
             case null, default -> throw new AssertionError(command + " gives " + result);
         };
     }
