@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Informer implements Activity, AutoCloseable {
 
-    /** Receives changes, on the informer's thread. It must not block: enqueue and return. */
+    /**
+     * Receives changes, on the informer's thread. It must not block: enqueue and return. It may
+     * read any informer.
+     */
     public interface Handler {
         void added(KubeObject object);
 
@@ -57,7 +60,6 @@ public final class Informer implements Activity, AutoCloseable {
         }
 
         private static Handler of(Consumer<KubeObject> any, Consumer<KubeObject> former) {
-
             return new Handler() {
                 @Override
                 public void added(KubeObject object) {
@@ -82,7 +84,15 @@ public final class Informer implements Activity, AutoCloseable {
     private final Reflector reflector;
     private final Log log;
     private final Supervisor supervisor;
+
+    /**
+     * Guards the objects. No handler runs under it, or two that read each other's would deadlock.
+     */
     private final ReentrantLock lock = new ReentrantLock();
+
+    /** Guards the handlers, and keeps their calls in order. It is taken before {@link #lock}. */
+    private final ReentrantLock delivery = new ReentrantLock();
+
     private final Map<String, KubeObject> objects = new LinkedHashMap<>();
     private final Map<String, ObjectIndex> indexes = new HashMap<>();
     private final List<Handler> handlers = new ArrayList<>();
@@ -176,12 +186,12 @@ public final class Informer implements Activity, AutoCloseable {
      * returns.
      */
     public Informer handle(Handler handler) {
-        lock.lock();
+        delivery.lock();
         try {
             handlers.add(handler);
-            objects.values().forEach(handler::added);
+            list().forEach(handler::added);
         } finally {
-            lock.unlock();
+            delivery.unlock();
         }
         return this;
     }
@@ -300,11 +310,12 @@ public final class Informer implements Activity, AutoCloseable {
 
     /** Receives the changes from the reflector. */
     private final class Store implements Reflector.Sink {
+        /** The calls of handlers that the present change has caused. */
+        private final List<Runnable> calls = new ArrayList<>();
 
         @Override
         public void replace(List<KubeObject> current) {
-            lock.lock();
-            try {
+            apply(() -> {
                 Map<String, KubeObject> gone = new LinkedHashMap<>(objects);
                 for (KubeObject object : current) {
                     gone.remove(object.key());
@@ -312,22 +323,17 @@ public final class Informer implements Activity, AutoCloseable {
                 }
                 gone.values().forEach(this::drop);
                 if (synced.getCount() > 0) {
-                    synced.countDown();
-                    handlers.forEach(Handler::synced);
+                    calls.add(() -> {
+                        synced.countDown();
+                        handlers.forEach(Handler::synced);
+                    });
                 }
-            } finally {
-                lock.unlock();
-            }
+            });
         }
 
         @Override
         public void changed(KubeObject object) {
-            lock.lock();
-            try {
-                put(object);
-            } finally {
-                lock.unlock();
-            }
+            apply(() -> put(object));
         }
 
         @Override
@@ -337,11 +343,23 @@ public final class Informer implements Activity, AutoCloseable {
 
         @Override
         public void removed(KubeObject object) {
-            lock.lock();
+            apply(() -> drop(object));
+        }
+
+        /** Changes the objects at once, and then calls the handlers. */
+        private void apply(Runnable change) {
+            delivery.lock();
             try {
-                drop(object);
+                lock.lock();
+                try {
+                    change.run();
+                } finally {
+                    lock.unlock();
+                }
+                calls.forEach(Runnable::run);
             } finally {
-                lock.unlock();
+                calls.clear();
+                delivery.unlock();
             }
         }
 
@@ -363,17 +381,12 @@ public final class Informer implements Activity, AutoCloseable {
             }
             reached(object.resourceVersion());
             KubeObject former = before;
-            for (Handler handler : handlers) {
-                deliver(
-                        object,
-                        () -> {
-                            if (former == null) {
-                                handler.added(object);
-                            } else {
-                                handler.updated(former, object);
-                            }
-                        });
-            }
+            calls.add(() ->
+                    deliver(
+                            object,
+                            former == null
+                                    ? handler -> handler.added(object)
+                                    : handler -> handler.updated(former, object)));
         }
 
         /**
@@ -385,13 +398,15 @@ public final class Informer implements Activity, AutoCloseable {
         }
 
         /** If one handler fails, the others still get their events and the watch goes on. */
-        private void deliver(KubeObject object, Runnable handler) {
-            try {
-                handler.run();
-            } catch (StoppedException e) {
-                throw e;
-            } catch (RuntimeException e) {
-                log.error("Unhandled Error", "object", object.toString(), "err", e);
+        private void deliver(KubeObject object, Consumer<Handler> call) {
+            for (Handler handler : handlers) {
+                try {
+                    call.accept(handler);
+                } catch (StoppedException e) {
+                    throw e;
+                } catch (RuntimeException e) {
+                    log.error("Unhandled Error", "object", object.toString(), "err", e);
+                }
             }
         }
 
@@ -402,7 +417,7 @@ public final class Informer implements Activity, AutoCloseable {
             }
             indexes.values().forEach(index -> index.remove(before));
             reached(object.resourceVersion());
-            handlers.forEach(handler -> deliver(object, () -> handler.deleted(object)));
+            calls.add(() -> deliver(object, handler -> handler.deleted(object)));
         }
     }
 }
