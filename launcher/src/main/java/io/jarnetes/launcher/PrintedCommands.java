@@ -2,6 +2,7 @@ package io.jarnetes.launcher;
 
 import io.jarnetes.launcher.commands.CommandName;
 import io.jarnetes.launcher.components.CommandLines;
+import io.jarnetes.launcher.components.ComponentRules;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.network.Machine;
@@ -29,6 +30,7 @@ record PrintedCommands(List<String> commands, List<String> notes) {
      */
     static PrintedCommands of(
             UpOptions options, boolean inLab, Remembered remembered, CommandName command) {
+        ComponentRules.check(options);
         WorkerRules.check(options, remembered);
         if (!options.workers().equals(remembered.workers())) {
             throw new UserException(

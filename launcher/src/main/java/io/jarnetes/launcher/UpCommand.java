@@ -6,6 +6,7 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.launcher.commands.CommandName;
 import io.jarnetes.launcher.commands.OwnCommand;
 import io.jarnetes.launcher.commands.OwnFlags;
+import io.jarnetes.launcher.components.UpComponentFlags;
 import io.jarnetes.launcher.console.ConsoleFlags;
 import io.jarnetes.launcher.console.UpConsole;
 import io.jarnetes.launcher.directory.DataDirectory;
@@ -58,6 +59,7 @@ final class UpCommand extends OwnCommand {
             flags.number(
                     "nodes", UpOptions.NODES, 0, Integer.MAX_VALUE, "Number of simulated nodes.");
     private final WorkerFlags workers = new WorkerFlags(flags);
+    private final UpComponentFlags components = new UpComponentFlags(flags);
     private final Flag<String> bindAddress =
             flags.string(
                     "bind-address",
@@ -264,7 +266,8 @@ final class UpCommand extends OwnCommand {
         boolean free = ephemeral.get() && !running;
         UpOptions usual =
                 before.withMembers(chosen(members, before.members()))
-                        .withWorkers(workers.options(before.workers()));
+                        .withWorkers(workers.options(before.workers()))
+                        .withComponents(components.options(before.components()));
         return new UpOptions(
                 dir,
                 usual.members(),
@@ -280,7 +283,8 @@ final class UpCommand extends OwnCommand {
                 chosen(verbosity, usual.verbosity()),
                 usual.temporary(),
                 chosen(sans, usual.sans()),
-                usual.workers());
+                usual.workers(),
+                usual.components());
     }
 
     private static List<Integer> ports(Flag<List<String>> flag, boolean free, List<Integer> usual) {

@@ -24,6 +24,7 @@ import java.util.List;
  *     transactions of any size, so that {@link ControlPlane#reset} needs only one
  * @param sans more DNS names and IP addresses for the certificates of the API server and etcd
  * @param workers real workers, which exclude simulated nodes
+ * @param components which components run, and their additional flags
  */
 public record UpOptions(
         Path dataDir,
@@ -40,7 +41,8 @@ public record UpOptions(
         int verbosity,
         boolean temporary,
         List<String> sans,
-        WorkerOptions workers) {
+        WorkerOptions workers,
+        ComponentOptions components) {
 
     public static final String LOOPBACK = "127.0.0.1";
     public static final String DATA_DIR = "jarnetes-data";
@@ -64,6 +66,42 @@ public record UpOptions(
         etcdClientPorts = List.copyOf(etcdClientPorts);
         etcdPeerPorts = List.copyOf(etcdPeerPorts);
         sans = List.copyOf(sans);
+    }
+
+    /** Options for all components, with their usual flags. */
+    public UpOptions(
+            Path dataDir,
+            int members,
+            int nodes,
+            String bindAddress,
+            int apiserverPort,
+            List<Integer> etcdClientPorts,
+            List<Integer> etcdPeerPorts,
+            int controllerManagerPort,
+            int schedulerPort,
+            boolean insecureEtcd,
+            String storageMediaType,
+            int verbosity,
+            boolean temporary,
+            List<String> sans,
+            WorkerOptions workers) {
+        this(
+                dataDir,
+                members,
+                nodes,
+                bindAddress,
+                apiserverPort,
+                etcdClientPorts,
+                etcdPeerPorts,
+                controllerManagerPort,
+                schedulerPort,
+                insecureEtcd,
+                storageMediaType,
+                verbosity,
+                temporary,
+                sans,
+                workers,
+                ComponentOptions.USUAL);
     }
 
     /** Options without real workers. */
@@ -216,7 +254,8 @@ public record UpOptions(
                 verbosity,
                 temporary,
                 sans,
-                workers);
+                workers,
+                components);
     }
 
     /**
@@ -239,7 +278,8 @@ public record UpOptions(
                 verbosity,
                 temporary,
                 sans,
-                workers);
+                workers,
+                components);
     }
 
     /** The same options with real workers; if there are any, without simulated nodes. */
@@ -259,7 +299,29 @@ public record UpOptions(
                 verbosity,
                 temporary,
                 sans,
-                real);
+                real,
+                components);
+    }
+
+    /** The same options with other components; for the API alone, without simulated nodes. */
+    public UpOptions withComponents(ComponentOptions chosen) {
+        return new UpOptions(
+                dataDir,
+                members,
+                chosen.apiOnly() ? 0 : nodes,
+                bindAddress,
+                apiserverPort,
+                etcdClientPorts,
+                etcdPeerPorts,
+                controllerManagerPort,
+                schedulerPort,
+                insecureEtcd,
+                storageMediaType,
+                verbosity,
+                temporary,
+                sans,
+                workers,
+                chosen);
     }
 
     /** Where the API server listens. Real workers must reach it, but not etcd. */
@@ -291,7 +353,8 @@ public record UpOptions(
                 verbosity,
                 temporary,
                 sans,
-                workers);
+                workers,
+                components);
     }
 
     /**
@@ -314,6 +377,7 @@ public record UpOptions(
                 verbosity,
                 true,
                 sans,
-                workers);
+                workers,
+                components);
     }
 }

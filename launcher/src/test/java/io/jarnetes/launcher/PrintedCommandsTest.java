@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +52,63 @@ class PrintedCommandsTest {
                         "# only in Jarnetes: kube-scheduler --leader-elect-identity");
     }
 
+    private List<String> words(String program, String... flags) throws Exception {
+        return printed(dir.resolve("data"), flags).stream()
+                .filter(line -> line.startsWith("hack/run " + program + " "))
+                .flatMap(line -> Stream.of(line.split(" ")))
+                .toList();
+    }
+
+    @Test
+    void flagsForComponentsReplaceOursOrAddToThem() throws Exception {
+        assertThat(
+                        words(
+                                "kube-apiserver",
+                                "--kube-apiserver-arg=authorization-mode=RBAC,Webhook",
+                                "--kube-apiserver-arg",
+                                "--enable-admission-plugins+=AlwaysPullImages",
+                                "--kube-apiserver-arg=api-audiences=a",
+                                "--kube-apiserver-arg=-api-audiences=b",
+                                "--kube-apiserver-arg=anonymous-auth=",
+                                "--kube-apiserver-arg=profiling"))
+                .endsWith(
+                        "--authorization-mode=RBAC,Webhook",
+                        "--enable-admission-plugins=AlwaysPullImages",
+                        "--api-audiences=a",
+                        "--api-audiences=b",
+                        "--profiling=true")
+                .contains("--enable-admission-plugins=NodeRestriction")
+                .doesNotContain("--authorization-mode=Node,RBAC", "--anonymous-auth=false");
+        assertThat(words("etcd", "--etcd-arg=max-txn-ops=7"))
+                .filteredOn("--max-txn-ops=7"::equals)
+                .hasSize(3);
+        for (String program : List.of("kube-controller-manager", "kube-scheduler")) {
+            assertThat(words(program, "--" + program + "-arg=v=4"))
+                    .endsWith("--v=4")
+                    .doesNotContain("--v=0");
+        }
+    }
+
+    @Test
+    void ourFlagsGiveWayToThoseThatContradictThem() throws Exception {
+        assertThat(
+                        words(
+                                "kube-apiserver",
+                                "--kube-apiserver-arg=authorization-config=file",
+                                "--kube-apiserver-arg=disable-admission-plugins=NodeRestriction"))
+                .contains("--authorization-config=file")
+                .doesNotContain(
+                        "--authorization-mode=Node,RBAC",
+                        "--enable-admission-plugins=NodeRestriction");
+        assertThat(
+                        words(
+                                "kube-apiserver",
+                                "--api-only",
+                                "--kube-apiserver-arg=enable-admission-plugins=ServiceAccount"))
+                .contains("--enable-admission-plugins=ServiceAccount")
+                .doesNotContain("--disable-admission-plugins=ServiceAccount");
+    }
+
     @Test
     void printingCreatesNoFilesAndNeedsNoPorts() throws Exception {
         try (ServerSocket busy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -72,24 +130,31 @@ class PrintedCommandsTest {
         List<Integer> free = TestPorts.take(1);
         UpOptions options =
                 new UpOptions(
-                        dir.resolve("data"),
-                        1,
-                        1,
-                        "127.0.0.1",
-                        free.getFirst(),
-                        List.of(),
-                        List.of(),
-                        0,
-                        0,
-                        false,
-                        "application/json",
-                        3);
+                                dir.resolve("data"),
+                                1,
+                                1,
+                                "127.0.0.1",
+                                free.getFirst(),
+                                List.of(),
+                                List.of(),
+                                0,
+                                0,
+                                false,
+                                "application/json",
+                                3)
+                        .withComponents(
+                                new ComponentOptions(
+                                        false,
+                                        Map.of(
+                                                "etcd",
+                                                List.of("max-txn-ops=7", "log-level=warn"))));
         try (DataDirectory directory = DataDirectory.open(options.dataDir())) {
             ControlPlane running = ControlPlane.prepare(directory, options);
             List<String> lines = printed(options.dataDir());
             assertThat(lines).hasSize(5);
             assertThat(lines.get(0))
-                    .contains("--advertise-client-urls=" + running.etcdEndpoints().getFirst());
+                    .contains("--advertise-client-urls=" + running.etcdEndpoints().getFirst())
+                    .endsWith(" --max-txn-ops=7 --log-level=warn");
             assertThat(lines.get(1)).contains("--secure-port=" + free.getFirst()).endsWith("--v=3");
             assertThat(lines.get(3)).contains("--leader-elect-identity=" + directory.identity());
         }

@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Obstacles are reported in one sentence, and no incomplete files are left. */
 class RefusalTest {
@@ -47,6 +49,25 @@ class RefusalTest {
         try (DataDirectory directory = DataDirectory.open(options.dataDir())) {
             ControlPlane.prepare(directory, options);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    --etcd-arg==1                        | --v=0      | --etcd-arg "=1": must be one flag
+                    --etcd-arg=--data-dir=x              | --v=0      | --etcd-arg data-dir: this would separate
+                    --kube-apiserver-arg=secure-port=1   | --v=0      | --kube-apiserver-arg secure-port: use --bind-address
+                    --kube-scheduler-arg=secure-port=0   | --v=0      | --kube-scheduler-arg secure-port: `up` needs
+                    --kube-scheduler-arg=v=4             | --api-only | --kube-scheduler-arg v: with --api-only
+                    --nodes=1                            | --api-only | --api-only runs only etcd and the API server
+                    """)
+    void aFlagThatAComponentMustNotGet(String flag, String other, String message) throws Exception {
+        Path data = dir.resolve("data");
+        assertThat(refusal(new UpCommand(), "--ephemeral-ports", "--data-dir=" + data, flag, other))
+                .startsWith(message);
+        assertThat(data).doesNotExist();
     }
 
     @Test

@@ -27,6 +27,8 @@ public final class CommandLines {
     private static final String PLAIN_LOOPBACK = "--permit-plain-loopback";
     private static final String IDENTITY = "--leader-elect-identity";
     private static final String SIMULATED_NODES = "--simulated-nodes";
+    private static final String ENABLE_PLUGINS = "enable-admission-plugins";
+    private static final String DISABLE_PLUGINS = "disable-admission-plugins";
     private static final List<String> OWN_FLAGS =
             List.of(SIMULATED_NODES, PLAIN_LOOPBACK, IDENTITY);
 
@@ -71,7 +73,7 @@ public final class CommandLines {
     public List<Line> all() {
         List<Line> lines = new ArrayList<>();
         for (int member = 1; member <= options.members(); member++) {
-            lines.add(new Line("etcd-" + member, "etcd", etcd(member)));
+            lines.add(new Line("etcd-" + member, "etcd", extra("etcd").over(etcd(member))));
         }
         Map<String, String> others =
                 Map.of(
@@ -80,11 +82,15 @@ public final class CommandLines {
                         ComponentPorts.SCHEDULER_VARIABLE,
                         String.valueOf(ports.scheduler()));
         lines.add(new Line("kube-apiserver", "kube-apiserver", apiserver(), others));
+        if (options.components().apiOnly()) {
+            return lines;
+        }
         lines.add(
                 new Line(
                         "kube-controller-manager",
                         "kube-controller-manager",
-                        workers.controllerManager(controllerManager())));
+                        extra("kube-controller-manager")
+                                .over(workers.controllerManager(controllerManager()))));
         lines.add(new Line("kube-scheduler", "kube-scheduler", scheduler()));
         if (options.nodes() > 0) {
             lines.add(new Line("node", "node", nodes()));
@@ -93,6 +99,10 @@ public final class CommandLines {
             lines.add(workers.support());
         }
         return lines;
+    }
+
+    private ExtraArgs extra(String program) {
+        return new ExtraArgs(options.components(), program);
     }
 
     /** Where the keys and certificates are. */
@@ -162,6 +172,7 @@ public final class CommandLines {
     }
 
     private List<String> apiserver() {
+        ExtraArgs extra = extra("kube-apiserver");
         List<String> args = new ArrayList<>();
         args.add("--bind-address=" + apiserverBind.text());
         args.add("--secure-port=" + ports.apiserver());
@@ -177,8 +188,18 @@ public final class CommandLines {
         } else {
             args.add("--anonymous-auth=false");
         }
-        args.add("--authorization-mode=Node,RBAC");
-        args.add("--enable-admission-plugins=NodeRestriction");
+        // The API server refuses flags that contradict each other, so ours give way.
+        if (!extra.has("authorization-config")) {
+            args.add("--authorization-mode=Node,RBAC");
+        }
+        if (!extra.list(DISABLE_PLUGINS).contains("NodeRestriction")) {
+            args.add("--" + ENABLE_PLUGINS + "=NodeRestriction");
+        }
+        if (options.components().apiOnly()
+                && !extra.list(ENABLE_PLUGINS).contains("ServiceAccount")) {
+            // As in envtest: it would refuse every Pod, because no controller creates accounts.
+            args.add("--" + DISABLE_PLUGINS + "=ServiceAccount");
+        }
         if (options.nodes() > 0) {
             args.add(SIMULATED_NODES + "=" + String.join(",", nodeNames()));
             args.add("--kubelet-certificate-authority=" + file("ca.crt"));
@@ -198,7 +219,7 @@ public final class CommandLines {
         args.add("--encryption-provider-config=" + file("encryption-config.yaml"));
         args.add("--storage-media-type=" + options.storageMediaType());
         args.add("--v=" + options.verbosity());
-        return args;
+        return extra.over(args);
     }
 
     private List<String> controllerManager() {
@@ -220,13 +241,23 @@ public final class CommandLines {
     }
 
     private List<String> scheduler() {
-        return List.of(
-                "--kubeconfig=" + file("kube-scheduler.kubeconfig"),
-                "--bind-address=127.0.0.1",
-                "--secure-port=" + ports.scheduler(),
-                "--client-ca-file=" + file("ca.crt"),
-                IDENTITY + "=" + identity,
-                "--v=" + options.verbosity());
+        ExtraArgs extra = extra("kube-scheduler");
+        List<String> args =
+                new ArrayList<>(
+                        List.of(
+                                "--kubeconfig=" + file("kube-scheduler.kubeconfig"),
+                                "--bind-address=127.0.0.1",
+                                "--secure-port=" + ports.scheduler(),
+                                "--client-ca-file=" + file("ca.crt"),
+                                IDENTITY + "=" + identity,
+                                "--v=" + options.verbosity()));
+        if (extra.has("config")) {
+            // Readiness and `status` go by this lease, whatever the file says.
+            args.add("--leader-elect=true");
+            args.add("--leader-elect-resource-name=kube-scheduler");
+            args.add("--leader-elect-resource-namespace=kube-system");
+        }
+        return extra.over(args);
     }
 
     private List<String> nodes() {

@@ -72,7 +72,8 @@ final class LastErrorStream extends OutputStream {
     private void endLine() {
         String text = line.toString(StandardCharsets.UTF_8);
         line.reset();
-        if (text.isBlank()) {
+        // etcd prints this after the error that names a wrong flag.
+        if (text.isBlank() || text.startsWith("Usage: ")) {
             return;
         }
         last = text;

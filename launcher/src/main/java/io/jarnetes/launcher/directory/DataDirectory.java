@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.directory;
 
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.components.ComponentRules;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.workers.WorkerFiles;
@@ -120,6 +121,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Fails if the options contradict what an earlier start has created. */
     public void check(UpOptions options) {
+        ComponentRules.check(options);
         WorkerRules.check(options, remembered);
         if (fresh) {
             checkSpace(options.members());

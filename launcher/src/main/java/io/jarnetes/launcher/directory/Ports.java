@@ -57,6 +57,8 @@ public record Ports(
             String peersFlag = kept.isEmpty() ? "--etcd-peer-ports" : Chooser.KEPT;
             InetAddress bind = BindAddress.of(options.bindAddress()).address();
             InetAddress loopback = InetAddress.getLoopbackAddress();
+            // Components that don't run mustn't need their usual ports.
+            boolean apiOnly = options.components().apiOnly();
             return new Ports(
                     chooser.take(
                             "kube-apiserver",
@@ -73,9 +75,10 @@ public record Ports(
                     chooser.take(
                             "kube-controller-manager",
                             loopback,
-                            options.controllerManagerPort(),
+                            apiOnly ? 0 : options.controllerManagerPort(),
                             ""),
-                    chooser.take("kube-scheduler", loopback, options.schedulerPort(), ""));
+                    chooser.take(
+                            "kube-scheduler", loopback, apiOnly ? 0 : options.schedulerPort(), ""));
         }
     }
 

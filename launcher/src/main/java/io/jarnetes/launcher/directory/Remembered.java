@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.directory;
 
+import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.WorkerOptions;
 import io.jarnetes.launcher.text.Sentence;
@@ -11,7 +12,9 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -39,6 +42,8 @@ public final class Remembered {
     private static final String MEDIA_TYPE = "storage-media-type";
     private static final String VERBOSITY = "v";
     private static final String TEMPORARY = "temporary";
+    private static final String API_ONLY = "api-only";
+    private static final String ARGS = "-args";
     private static final String PROCESS = "process";
     private static final String ADVERTISE_HOST = "advertise-host";
     private static final String ADVERTISE_ADDRESS = "advertise-address";
@@ -121,7 +126,23 @@ public final class Remembered {
                 number(VERBOSITY, usual.verbosity()),
                 Boolean.parseBoolean(values.getProperty(TEMPORARY)),
                 words(SANS),
-                workers());
+                workers(),
+                components());
+    }
+
+    private ComponentOptions components() {
+        Map<String, List<String>> args = new HashMap<>();
+        for (String program : ComponentOptions.PROGRAMS) {
+            args.put(program, values.getProperty(program + ARGS, "").lines().toList());
+        }
+        return new ComponentOptions(Boolean.parseBoolean(values.getProperty(API_ONLY)), args);
+    }
+
+    private void setComponents(ComponentOptions components) {
+        values.setProperty(API_ONLY, String.valueOf(components.apiOnly()));
+        for (String program : ComponentOptions.PROGRAMS) {
+            values.setProperty(program + ARGS, String.join("\n", components.args(program)));
+        }
     }
 
     /** The real workers of the last start. */
@@ -198,6 +219,7 @@ public final class Remembered {
         values.setProperty(VERBOSITY, String.valueOf(options.verbosity()));
         values.setProperty(TEMPORARY, String.valueOf(options.temporary()));
         values.setProperty(PROCESS, ProcessId.current().text());
+        setComponents(options.components());
         if (options.workers().enabled()) {
             setWorkers(options.workers());
         }

@@ -68,9 +68,11 @@ public final class HealthCheck {
                 checks.add(() -> etcd(name, url));
             }
             checks.add(() -> apiserver(api));
-            checks.add(
-                    () -> elected(api, "kube-controller-manager", options.controllerManagerPort()));
-            checks.add(() -> elected(api, "kube-scheduler", options.schedulerPort()));
+            if (!options.components().apiOnly()) {
+                checks.add(() ->
+                        elected(api, "kube-controller-manager", options.controllerManagerPort()));
+                checks.add(() -> elected(api, "kube-scheduler", options.schedulerPort()));
+            }
             if (options.nodes() > 0) {
                 checks.add(() -> nodes(api));
             }
@@ -125,7 +127,8 @@ public final class HealthCheck {
             if (answers && lease.isEmpty() && !api.isReady()) {
                 return unknown(name, url);
             }
-            boolean leads = Readiness.holds(lease, identity);
+            boolean leads =
+                    Readiness.holds(lease, identity) || !options.components().holdsLease(name);
             String health = !answers ? component.noAnswer() : leads ? OK : "waits for its lease";
             // It comes from the same jar as the API server.
             String version = answers ? version(api) : NONE;

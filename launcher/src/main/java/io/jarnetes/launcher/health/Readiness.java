@@ -7,6 +7,7 @@ import io.jarnetes.launcher.components.CommandLines;
 import io.jarnetes.launcher.workers.Worker;
 import io.jarnetes.launcher.workers.WorkerSupport;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,11 +20,12 @@ import java.util.stream.IntStream;
 /**
  * Decides whether a control plane is ready: etcd has a leader, /readyz is ok, {@code default} has
  * its ServiceAccount, controller-manager and scheduler hold their leases, and every node that it
- * starts is Ready.
+ * starts is Ready. Components that don't run are left out.
  */
 public final class Readiness {
 
     private static final String API_SERVER = "kube-apiserver";
+    private static final String DEFAULT = "/api/v1/namespaces/default/";
     private static final int CHECKS_AT_ONCE = 8;
 
     /** A worker takes seconds, and each look costs it a TLS handshake and a line in its log. */
@@ -52,12 +54,11 @@ public final class Readiness {
         String url = lines.apiserverUrl();
         open.put("etcd", new Check(String.join(" ", lines.etcdEndpoints()), etcd::healthy));
         open.put(API_SERVER, new Check(url, api::isReady));
-        open.put(
-                "kube-controller-manager",
-                new Check("holds its lease", () -> leads("kube-controller-manager", identity)));
-        open.put(
-                "kube-scheduler",
-                new Check("holds its lease", () -> leads("kube-scheduler", identity)));
+        for (String name : List.of("kube-controller-manager", "kube-scheduler")) {
+            if (options.components().holdsLease(name)) {
+                open.put(name, new Check("holds its lease", () -> leads(name, identity)));
+            }
+        }
         IntStream.range(0, options.nodes())
                 .mapToObj(i -> "node-" + i)
                 .forEach(node -> open.put(node, new Check("Ready", () -> nodeReady(node))));
@@ -75,9 +76,12 @@ public final class Readiness {
         // In a new cluster this is the last to become true.
         open.put(
                 "namespace default",
-                new Check(
-                        "has its ServiceAccount",
-                        () -> exists("/api/v1/namespaces/default/serviceaccounts/default")));
+                options.components().createsAccounts()
+                        ? new Check(
+                                "has its ServiceAccount",
+                                () -> exists(DEFAULT + "serviceaccounts/default"))
+                        : new Check(
+                                "has its Service", () -> exists(DEFAULT + "services/kubernetes")));
     }
 
     /**

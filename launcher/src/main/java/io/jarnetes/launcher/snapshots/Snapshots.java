@@ -2,6 +2,7 @@ package io.jarnetes.launcher.snapshots;
 
 import io.jarnetes.base.Program;
 import io.jarnetes.controllermanager.ControllerManager;
+import io.jarnetes.controllermanager.KubeControllerManager;
 import io.jarnetes.etcd.client.ClientTls;
 import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdClientConfig;
@@ -81,7 +82,9 @@ public final class Snapshots implements AutoCloseable {
                                                 pki.key("etcd/healthcheck-client"))),
                         loops);
         OpResult.Range accounts = read(ACCOUNTS);
-        changes.expect(missingAccounts(accounts.kvs()));
+        if (running.stream().anyMatch(KubeControllerManager.class::isInstance)) {
+            changes.expect(missingAccounts(accounts.kvs()));
+        }
         watch =
                 client.watch()
                         .start(

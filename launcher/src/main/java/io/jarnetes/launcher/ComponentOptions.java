@@ -1,0 +1,56 @@
+package io.jarnetes.launcher;
+
+import io.jarnetes.launcher.components.ExtraArgs;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Which components run, and the flags that they get besides or instead of the usual ones.
+ *
+ * @param apiOnly whether only etcd and the API server run
+ * @param args for each of {@link #PROGRAMS}, flags as {@code NAME=VALUE} or {@code NAME+=VALUE},
+ *     with or without leading dashes
+ */
+public record ComponentOptions(boolean apiOnly, Map<String, List<String>> args) {
+
+    public static final List<String> PROGRAMS =
+            List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
+
+    /** All components, with the usual flags. */
+    public static final ComponentOptions USUAL = new ComponentOptions(false, Map.of());
+
+    public ComponentOptions {
+        Map<String, List<String>> given = new HashMap<>();
+        args.forEach((program, words) -> {
+            if (!PROGRAMS.contains(program)) {
+                throw new IllegalArgumentException(program + " is not one of " + PROGRAMS);
+            }
+            if (!words.isEmpty()) {
+                given.put(program, List.copyOf(words));
+            }
+        });
+        args = Map.copyOf(given);
+    }
+
+    public List<String> args(String program) {
+        return args.getOrDefault(program, List.of());
+    }
+
+    /** Whether the controller manager or the scheduler runs, and takes part in an election. */
+    public boolean holdsLease(String program) {
+        List<String> values = new ExtraArgs(this, program).list("leader-elect");
+        return !apiOnly && (values.isEmpty() || !values.getLast().matches("(?i)0|f|false"));
+    }
+
+    /** Whether a controller gives each namespace its ServiceAccount. */
+    public boolean createsAccounts() {
+        List<String> names = new ExtraArgs(this, "kube-controller-manager").list("controllers");
+        for (String name : names) {
+            if (name.matches("-?serviceaccount(-controller)?")) {
+                return !name.startsWith("-");
+            }
+        }
+        return !apiOnly && (names.isEmpty() || names.contains("*"));
+    }
+}

@@ -1,0 +1,41 @@
+package io.jarnetes.launcher.components;
+
+import io.jarnetes.base.flags.Flag;
+import io.jarnetes.launcher.ComponentOptions;
+import io.jarnetes.launcher.commands.OwnCommand;
+import io.jarnetes.launcher.commands.OwnFlags;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The flags of {@code up} that choose the components, and that are passed on to them. */
+public final class UpComponentFlags {
+
+    private final Flag<Boolean> apiOnly;
+    private final Map<String, Flag<List<String>>> args = new HashMap<>();
+
+    public UpComponentFlags(OwnFlags flags) {
+        apiOnly =
+                flags.bool(
+                        "api-only",
+                        false,
+                        "Run only etcd and the API server, without controllers, scheduler and"
+                                + " nodes. Pods then need no ServiceAccount.");
+        for (String program : ComponentOptions.PROGRAMS) {
+            String usage =
+                    "A flag for %s, as NAME=VALUE, which replaces ours; may be repeated."
+                            .formatted(program);
+            args.put(program, flags.all().stringArray(program + "-arg", List.of(), usage));
+        }
+    }
+
+    /**
+     * @param before the options for flags that aren't given
+     */
+    public ComponentOptions options(ComponentOptions before) {
+        Map<String, List<String>> chosen = new HashMap<>();
+        args.forEach((program, flag) ->
+                chosen.put(program, OwnCommand.chosen(flag, before.args(program))));
+        return new ComponentOptions(OwnCommand.chosen(apiOnly, before.apiOnly()), chosen);
+    }
+}

@@ -1,0 +1,81 @@
+package io.jarnetes.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.health.ApiProbe;
+import io.jarnetes.launcher.health.ComponentHealth;
+import io.jarnetes.launcher.health.HealthCheck;
+import io.jarnetes.launcher.text.UserException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
+
+class ComponentOptionsTest {
+
+    @TempDir Path dir;
+
+    private ControlPlane start(boolean apiOnly, Map<String, List<String>> args) {
+        UpOptions options =
+                UpOptions.ephemeral(dir)
+                        .withMembers(1)
+                        .withComponents(new ComponentOptions(apiOnly, args));
+        return ControlPlane.start(options, Progress.silent());
+    }
+
+    private void assertRefused(String program, String arg, String named) {
+        assertThatThrownBy(() -> start(false, Map.of(program, List.of(arg))).close())
+                .isInstanceOf(UserException.class)
+                .hasMessageStartingWith(program)
+                .hasMessageContaining(named);
+    }
+
+    /** The UID of the namespace default, which a cluster that had lost its data would make anew. */
+    private String startApiAlone() {
+        try (ControlPlane cluster = start(true, Map.of());
+                ApiProbe api =
+                        ApiProbe.administrator(
+                                cluster.apiServer(), cluster.pki(), ApiProbe.STARTING)) {
+            assertThat(HealthCheck.of(dir, Remembered.read(dir)).all())
+                    .allMatch(ComponentHealth::healthy)
+                    .map(ComponentHealth::name)
+                    .containsExactly("etcd-1", "kube-apiserver");
+            return new JsonMapper()
+                    .readTree(api.get("/api/v1/namespaces/default").orElseThrow())
+                    .at("/metadata/uid")
+                    .asString();
+        }
+    }
+
+    @Test
+    void aWrongFlagOrAMissingFileStopsTheStartAndNothingIsLost() {
+        String uid = startApiAlone();
+        String missing = dir.resolve("missing").toString();
+        assertRefused("etcd", "nope=1", "-nope");
+        assertRefused("kube-apiserver", "client-ca-file=" + missing, missing);
+        assertRefused("kube-controller-manager", "nope", "--nope");
+        assertRefused("kube-scheduler", "config=" + missing, missing);
+        assertThat(startApiAlone()).isNotEmpty().isEqualTo(uid);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "*,-deployment|true",
+                "*,-serviceaccount|false",
+                "job|false",
+                "job,serviceaccount-controller|true"
+            })
+    void readinessWaitsForAccountsOnlyIfTheirControllerRuns(String controllers, boolean runs) {
+        Map<String, List<String>> args =
+                Map.of("kube-controller-manager", List.of("controllers=" + controllers));
+        assertThat(new ComponentOptions(false, args).createsAccounts()).isEqualTo(runs);
+    }
+}
