@@ -42,6 +42,24 @@ class HackTest {
         assertThat(tools.ok(HACK + "/run version 2>/dev/null")).startsWith("jarnetes ");
     }
 
+    /** The script takes no Java outside the test's folder, since the machine has one, too. */
+    @Test
+    void anInstalledJdkIsFound() throws IOException {
+        String find =
+                """
+                unset JAVA_HOME SDKMAN_DIR; HOME='%1$s'; PATH="$HOME/on the path/bin:$PATH"
+                . %2$s/lib/java
+                java_feature() { case $1 in "$HOME"/*) echo 25 ;; *) echo 17 ;; esac; }
+                find_java && echo "$JAVA_HOME"
+                """.formatted(dir.toRealPath(), HACK);
+        for (String place : List.of("on the path", ".jdks/25", "Library/Java/JavaVirtualMachines/25/Contents/Home")) {
+            Path home = dir.toRealPath().resolve(place);
+            Path javac = Files.createDirectories(home.resolve("bin")).resolve("javac");
+            assertThat(Files.createFile(javac).toFile().setExecutable(true)).isTrue();
+            assertThat(tools.ok(find)).isEqualTo(home + "\n");
+        }
+    }
+
     /** The jar may be older than the last commit, if that changed no source. */
     @Test
     void theVersionNamesACommitOfTheCheckout() {
