@@ -57,7 +57,7 @@ public final class Encryption implements AutoCloseable {
      * @return whether it has changed
      * @throws IOException as upstream words it
      */
-    synchronized boolean reload() throws IOException {
+    public synchronized boolean reload() throws IOException {
         if (file == null) {
             return false;
         }
