@@ -43,6 +43,11 @@ public final class GoJson {
         return write(tree).toByteArray();
     }
 
+    /** {@link #compact} as a string. */
+    public static String text(JsonNode tree) {
+        return new String(compact(tree), StandardCharsets.UTF_8);
+    }
+
     /** A copy as it comes out of Go's untyped maps: keys are sorted, and fractions are doubles. */
     public static JsonNode sorted(JsonNode node) {
         if (node instanceof ObjectNode object) {
@@ -61,7 +66,7 @@ public final class GoJson {
             array.forEach(item -> copy.add(sorted(item)));
             return copy;
         }
-        if (node.isBigDecimal()) {
+        if (node.isFloatingPointNumber() && Double.isFinite(node.numberValue().doubleValue())) {
             return JsonNodeFactory.instance.numberNode(node.doubleValue());
         }
         return node;
@@ -135,10 +140,15 @@ public final class GoJson {
             out.writeNumber(node.longValue());
             return;
         }
-        // Go keeps raw JSON, which we hold as exact decimals, as it came; doubles are values that
-        // Go has parsed.
-        boolean exact = node.isIntegralNumber() || node.isBigDecimal();
-        out.writeNumber(exact ? node.toString() : GoFloat.json(node.doubleValue()));
+        out.writeNumber(number(node));
+    }
+
+    /** A number as its writer spelled it; as Go writes it if it has been converted since. */
+    public static String number(JsonNode node) {
+        if (node instanceof SpelledNumber spelled) {
+            return spelled.text();
+        }
+        return node.isIntegralNumber() ? node.asString() : GoFloat.json(node.doubleValue());
     }
 
     /** Go's escapes where they differ from Jackson's. */

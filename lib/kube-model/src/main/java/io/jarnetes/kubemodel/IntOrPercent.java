@@ -23,6 +23,11 @@ public final class IntOrPercent {
                 : value.asInt(otherwise);
     }
 
+    /** Whether a text is a percentage above 100, with any number of digits. */
+    public static boolean exceedsAll(String text) {
+        return text.matches("[0-9]+%") && !text.matches("0*(100|[0-9]{1,2})%");
+    }
+
     private static long percent(String text) {
         return Long.parseLong(text.substring(0, text.length() - 1));
     }

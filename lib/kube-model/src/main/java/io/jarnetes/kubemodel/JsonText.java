@@ -10,10 +10,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.exc.StreamReadException;
-import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -25,12 +25,8 @@ import tools.jackson.databind.node.POJONode;
  */
 public final class JsonText {
 
-    private static final JsonMapper MAPPER =
-            JsonMapper.builder(Nesting.factory().build())
-                    .enable(DeserializationFeature.USE_LONG_FOR_INTS)
-                    .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                    .build();
-
+    private static final JsonFactory FACTORY = Nesting.factory().build();
+    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final byte[] EMPTY = {'{', '}'};
 
     private final byte[] document;
@@ -61,8 +57,27 @@ public final class JsonText {
      */
     public static JsonNode read(byte[] json, String field) {
         Map<Long, POJONode> texts = new HashMap<>();
-        try (JsonParser parser = MAPPER.createParser(cut(json, field, texts))) {
-            parser.nextToken();
+        return document(cut(json, field, texts), texts);
+    }
+
+    /**
+     * Reads a whole document. Its numbers are longs and {@link SpelledNumber}s, so that it is
+     * written again as it was.
+     */
+    public static JsonNode read(byte[] json) {
+        return document(json, Map.of());
+    }
+
+    /** Reads the value that begins at the parser's position, like {@link #read(byte[])}. */
+    public static JsonNode read(JsonParser parser) {
+        return read(parser, Map.of());
+    }
+
+    private static JsonNode document(byte[] json, Map<Long, POJONode> texts) {
+        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), json)) {
+            if (parser.nextToken() == null) {
+                throw new StreamReadException(parser, "the document is empty");
+            }
             JsonNode document = read(parser, texts);
             if (parser.nextToken() != null) {
                 throw new StreamReadException(
@@ -138,8 +153,11 @@ public final class JsonText {
     private static JsonNode read(JsonParser parser, Map<Long, POJONode> texts) {
         return switch (parser.currentToken()) {
             case START_OBJECT -> {
-                POJONode text = texts.get(parser.currentTokenLocation().getByteOffset());
-                ObjectNode object = JsonNodeFactory.instance.objectNode();
+                POJONode text =
+                        texts.isEmpty()
+                                ? null
+                                : texts.get(parser.currentTokenLocation().getByteOffset());
+                ObjectNode object = NODES.objectNode();
                 while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
                     String name = parser.currentName();
                     parser.nextToken();
@@ -148,19 +166,22 @@ public final class JsonText {
                 yield text == null ? object : text;
             }
             case START_ARRAY -> {
-                ArrayNode array = JsonNodeFactory.instance.arrayNode();
+                ArrayNode array = NODES.arrayNode();
                 while (parser.nextToken() != JsonToken.END_ARRAY) {
                     array.add(read(parser, texts));
                 }
                 yield array;
             }
-            default -> MAPPER.readTree(parser);
+            case VALUE_STRING -> NODES.stringNode(parser.getString());
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> SpelledNumber.read(parser);
+            case VALUE_TRUE, VALUE_FALSE -> NODES.booleanNode(parser.getBooleanValue());
+            default -> NODES.nullNode();
         };
     }
 
     /** Parses the text into a new tree, which the caller may change. */
     public JsonNode tree() {
-        return MAPPER.readTree(document, from, end - from);
+        return read(bytes());
     }
 
     /** A copy. */

@@ -221,7 +221,15 @@ public final class Trees {
         if (one.equals(other)) {
             return 0;
         }
-        boolean numbers = one.isNumber() && other.isNumber();
-        return numbers ? one.decimalValue().compareTo(other.decimalValue()) : 1;
+        return one.isNumber() && other.isNumber() ? compareNumbers(one, other) : 1;
+    }
+
+    /** Compares two numbers of any node types by their values. */
+    public static int compareNumbers(JsonNode one, JsonNode other) {
+        double left = one.numberValue().doubleValue();
+        double right = other.numberValue().doubleValue();
+        return Double.isFinite(left) && Double.isFinite(right)
+                ? one.decimalValue().compareTo(other.decimalValue())
+                : Double.compare(left, right);
     }
 }

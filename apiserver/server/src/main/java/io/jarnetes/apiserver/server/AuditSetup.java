@@ -23,6 +23,7 @@ import io.jarnetes.apiserver.server.webhook.KubeconfigServer;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.log.RotatedFile;
 import io.jarnetes.base.metrics.Metrics;
+import io.jarnetes.kubemodel.JsonText;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -37,7 +38,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The recorder of requests, where the configuration wants one. */
@@ -140,8 +140,6 @@ final class AuditSetup {
     private record Bodies(ResourceTable table, TreeCodec codec, Defaulting defaults)
             implements Auditor.Bodies {
 
-        private static final JsonMapper MAPPER = JsonMapper.builder().build();
-
         @Override
         public @Nullable JsonNode request(Attributes asked, String contentType, byte[] body) {
             MediaType type = MediaType.of(contentType).orElse(MediaType.JSON);
@@ -150,7 +148,7 @@ final class AuditSetup {
                     // A patch is recorded as it came.
                     return contentType.contains("yaml")
                             ? codec.decode(body, MediaType.YAML, kind(asked)).object()
-                            : MAPPER.readTree(body);
+                            : JsonText.read(body);
                 }
                 GroupVersionKind kind =
                         asked.verb().startsWith("delete")

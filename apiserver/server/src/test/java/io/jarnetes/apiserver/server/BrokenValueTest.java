@@ -38,8 +38,8 @@ class BrokenValueTest {
                 ServedClient client = new ServedClient(api.url())) {
             Eventually.until(
                     "ready", () -> client.call("GET", "/readyz", ADMIN, "").status() == 200);
-            for (String path : new String[] {MAPS, MAPS + "/bad"}) {
-                ServedClient.Reply reply = client.call("GET", path, ADMIN, "");
+            for (String path : new String[] {MAPS, MAPS + "/bad", MAPS + "?watch=1"}) {
+                ServedClient.Reply reply = client.begin("GET", path, ADMIN, "");
                 assertThat(reply.status()).isEqualTo(500);
                 assertThat(reply.body())
                         .contains("unable to decode key \\\"/registry/configmaps/default/bad\\\"");
@@ -50,6 +50,11 @@ class BrokenValueTest {
             assertThat(client.call("GET", MAPS + "/good", ADMIN, "").status()).isEqualTo(200);
             assertThat(client.call("POST", MAPS, ADMIN, map.formatted("bad")).status())
                     .isEqualTo(409);
+            assertThat(client.call("DELETE", MAPS + "/bad", ADMIN, "").status()).isEqualTo(500);
+            // A page that ends before the value doesn't need it.
+            client.call("POST", MAPS, ADMIN, map.formatted("above"));
+            assertThat(client.call("GET", MAPS + "?limit=1", ADMIN, "").status()).isEqualTo(200);
+            assertThat(client.call("GET", MAPS + "?limit=2", ADMIN, "").status()).isEqualTo(500);
             assertThat(client.call("GET", "/api/v1/pods", ADMIN, "").status()).isEqualTo(200);
             assertThat(
                             client.call(

@@ -95,11 +95,15 @@ public final class ServedClient implements AutoCloseable {
     /** The lines of a response as they arrive; returns when the response has begun. */
     BufferedReader lines(String path, Map<String, String> headers)
             throws IOException, InterruptedException {
-        HttpResponse<InputStream> response =
-                client.send(
-                        request("GET", path, headers, ""),
-                        HttpResponse.BodyHandlers.ofInputStream());
-        return new BufferedReader(new InputStreamReader(response.body(), StandardCharsets.UTF_8));
+        return new BufferedReader(
+                new InputStreamReader(stream(path, headers).body(), StandardCharsets.UTF_8));
+    }
+
+    /** Like {@link #lines}, for bytes. */
+    HttpResponse<InputStream> stream(String path, Map<String, String> headers)
+            throws IOException, InterruptedException {
+        return client.send(
+                request("GET", path, headers, ""), HttpResponse.BodyHandlers.ofInputStream());
     }
 
     @Override

@@ -24,8 +24,8 @@ public final class Nesting {
 
     /**
      * A builder of JSON factories that can read whatever we have written. By default Jackson
-     * refuses more than 500 levels, long names, which managed fields make of values, and many names
-     * with one hash.
+     * refuses more than 500 levels, long names, which managed fields make of values, long numbers,
+     * and many names with one hash.
      */
     public static JsonFactoryBuilder factory() {
         return JsonFactory.builder()
@@ -33,6 +33,7 @@ public final class Nesting {
                 .streamReadConstraints(
                         StreamReadConstraints.builder()
                                 .maxNameLength(Integer.MAX_VALUE)
+                                .maxNumberLength(Integer.MAX_VALUE)
                                 .maxNestingDepth(OWN_DEPTH)
                                 .build())
                 .streamWriteConstraints(

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.patch;
 
+import io.jarnetes.kubemodel.Trees;
 import tools.jackson.databind.JsonNode;
 
 /** Equality of trees by value: 1 is 1, whatever kind of number node holds it. */
@@ -12,7 +13,7 @@ public final class JsonEquality {
 
     private static int compare(JsonNode a, JsonNode b) {
         if (a.isNumber() && b.isNumber()) {
-            return a.decimalValue().compareTo(b.decimalValue());
+            return Trees.compareNumbers(a, b);
         }
         return a.equals(b) ? 0 : 1;
     }

@@ -26,6 +26,11 @@ final class Conversions {
             case "io.k8s.api.core.v1.PodSpec" -> serviceAccount(type, slots);
             case "io.k8s.api.core.v1.Secret" -> stringData(type, slots);
             case "io.k8s.api.apps.v1.StatefulSetSpec" -> claimTemplates(type, slots);
+            case "io.k8s.api.autoscaling.v2.HorizontalPodAutoscaler" -> {
+                if (slots[type.indexOf("metadata")] instanceof ObjectNode metadata) {
+                    AutoscalerAnnotation.dropAll(metadata);
+                }
+            }
             default -> {}
         }
     }

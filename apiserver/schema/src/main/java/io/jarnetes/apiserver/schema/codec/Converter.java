@@ -4,11 +4,12 @@ import io.jarnetes.apiserver.schema.FieldSchema;
 import io.jarnetes.apiserver.schema.FieldSchema.Presence;
 import io.jarnetes.apiserver.schema.FieldSchema.Shape;
 import io.jarnetes.apiserver.schema.ScalarType;
-import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.TypeSchema;
-import io.jarnetes.text.GoDuration;
+import io.jarnetes.kubemodel.GoJson;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -22,25 +23,28 @@ import tools.jackson.databind.node.ObjectNode;
 final class Converter {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-    /** Beyond this, a double can't hold every whole number. */
-    private static final double LARGEST_EXACT = 1L << 53;
-
-    private final Schema schema;
+    private final Function<String, TypeSchema> types;
     private final Problems problems;
+    private final boolean anyCase;
 
-    Converter(Schema schema, Problems problems) {
-        this.schema = schema;
+    /**
+     * @param types by the names with which fields refer to them
+     * @param anyCase whether a field's name may be in any case, as in Go's own encoding/json
+     */
+    Converter(Function<String, TypeSchema> types, Problems problems, boolean anyCase) {
+        this.types = types;
         this.problems = problems;
+        this.anyCase = anyCase;
     }
 
     ObjectNode struct(TypeSchema type, ObjectNode raw) throws DecodeException {
         @Nullable JsonNode[] slots = new JsonNode[type.fields().size()];
         for (Map.Entry<String, JsonNode> entry : raw.properties()) {
-            int at = type.indexOf(entry.getKey());
+            int at = indexOf(type, entry.getKey());
             if (at < 0) {
                 problems.unknown(entry.getKey());
             } else if (!entry.getValue().isNull()) {
-                problems.enter(type, entry.getKey());
+                problems.enter(type, type.fields().get(at).name());
                 slots[at] = field(type, type.fields().get(at), entry.getValue());
                 problems.leave();
             }
@@ -50,7 +54,7 @@ final class Converter {
         for (int i = 0; i < slots.length; i++) {
             FieldSchema field = type.fields().get(i);
             JsonNode value = slots[i];
-            if (value == null || isOmitted(field, value)) {
+            if (value == null || value.isNull() || isOmitted(field, value)) {
                 value = zero(field);
             }
             if (value != null) {
@@ -58,6 +62,16 @@ final class Converter {
             }
         }
         return struct;
+    }
+
+    private int indexOf(TypeSchema type, String name) {
+        if (!anyCase) {
+            return type.indexOf(name);
+        }
+        return IntStream.range(0, type.fields().size())
+                .filter(i -> type.fields().get(i).name().equalsIgnoreCase(name))
+                .findFirst()
+                .orElse(-1);
     }
 
     /** Whether Go treats this value like a missing one. */
@@ -96,11 +110,11 @@ final class Converter {
             case QUANTITY -> NODES.stringNode("0");
             case DURATION -> NODES.stringNode("0s");
             case BYTES, TIME, MICRO_TIME, RAW_OBJECT, ANY -> NODES.nullNode();
-            case OBJECT -> struct(schema.require(field.ref()), NODES.objectNode());
+            case OBJECT -> struct(types.apply(field.ref()), NODES.objectNode());
         };
     }
 
-    private JsonNode field(TypeSchema in, FieldSchema field, JsonNode raw) throws DecodeException {
+    JsonNode field(TypeSchema in, FieldSchema field, JsonNode raw) throws DecodeException {
         return switch (field.shape()) {
             case SINGLE -> value(in, field, raw);
             case LIST -> list(in, field, raw);
@@ -148,11 +162,11 @@ final class Converter {
             return raw; // JsonText: written by this converter or by Go
         }
         return switch (field.type()) {
-            case STRING, DURATION -> {
+            case STRING -> {
                 if (!raw.isString()) {
-                    throw mismatch(in, raw, "string");
+                    throw mismatch(in, raw, goType(field));
                 }
-                yield field.type() == ScalarType.DURATION ? duration(raw) : raw;
+                yield raw;
             }
             case BOOLEAN -> {
                 if (!raw.isBoolean()) {
@@ -166,59 +180,62 @@ final class Converter {
                 if (!raw.isNumber()) {
                     throw mismatch(in, raw, "float64");
                 }
-                yield number(Scalars.finite(raw));
-            }
-            case BYTES -> {
-                if (!raw.isString()) {
-                    throw mismatch(in, raw, "[]uint8");
+                if (!GoNumbers.isFinite(raw)) {
+                    throw mismatch(in, "number " + GoJson.number(raw), "float64");
                 }
-                yield Scalars.bytes(raw.stringValue());
+                yield GoNumbers.rewritten(raw.numberValue().doubleValue());
             }
-            case QUANTITY -> Scalars.quantity(raw);
-            case TIME, MICRO_TIME -> {
+            case BYTES, TIME, MICRO_TIME, DURATION -> {
                 if (!raw.isString()) {
-                    throw mismatch(in, raw, "string");
+                    throw mismatch(
+                            in, raw, field.type() == ScalarType.BYTES ? "[]uint8" : "string");
                 }
-                yield Scalars.time(raw, field.type() == ScalarType.MICRO_TIME);
+                yield Scalars.text(in, field, raw);
             }
-            case INT_OR_STRING -> Scalars.intOrString(raw);
+            case QUANTITY -> Scalars.text(in, field, raw);
+            case INT_OR_STRING ->
+                    raw.isString()
+                            ? raw
+                            : integer(in, raw, Integer.MIN_VALUE, Integer.MAX_VALUE, "int32");
             case RAW_OBJECT -> raw;
-            case ANY -> any(field, raw);
+            case ANY -> any(in, field, raw);
             case OBJECT -> {
                 if (!(raw instanceof ObjectNode object)) {
                     throw mismatch(in, raw, goType(field));
                 }
-                yield struct(schema.require(field.ref()), object);
+                yield struct(types.apply(field.ref()), object);
             }
         };
     }
 
-    /**
-     * The node of a number. A whole one gets the type that it would have when read back from text,
-     * so that trees compare by value.
-     */
-    private static JsonNode number(double value) {
-        boolean whole = value == Math.rint(value) && Math.abs(value) < LARGEST_EXACT;
-        return whole ? NODES.numberNode((long) value) : NODES.numberNode(value);
-    }
-
     /** JSONSchemaPropsOr…: a schema, a list of schemas, a bool or strings. */
-    private JsonNode any(FieldSchema field, JsonNode raw) throws DecodeException {
+    private JsonNode any(TypeSchema in, FieldSchema field, JsonNode raw) throws DecodeException {
         if (field.ref().isEmpty()) {
-            return raw;
+            // A default, an allowed value or an example, which Go parses and writes again.
+            return GoNumbers.rewritten(raw);
         }
-        TypeSchema type = schema.require(field.ref());
+        TypeSchema type = types.apply(field.ref());
         if (raw instanceof ObjectNode object) {
             return struct(type, object);
         }
-        if (raw instanceof ArrayNode array && array.valueStream().allMatch(JsonNode::isObject)) {
-            ArrayNode list = NODES.arrayNode();
-            for (JsonNode item : array) {
-                list.add(struct(type, (ObjectNode) item));
+        boolean strings = field.name().equals("dependencies");
+        if (!strings && !field.name().equals("items")) {
+            if (!raw.isBoolean()) {
+                throw new DecodeException("boolean or JSON schema expected");
             }
-            return list;
+            return raw;
         }
-        return raw;
+        // Go takes any other value, and an empty list, for none.
+        if (!raw.isArray() || raw.isEmpty()) {
+            return NODES.nullNode();
+        }
+        return list(
+                in,
+                strings
+                        ? FieldSchema.custom(field.name(), Shape.LIST, ScalarType.STRING, "")
+                        : FieldSchema.custom(
+                                field.name(), Shape.LIST, ScalarType.OBJECT, field.ref()),
+                raw);
     }
 
     private JsonNode integer(TypeSchema in, JsonNode raw, long least, long most, String goType)
@@ -230,7 +247,7 @@ final class Converter {
                 || !raw.canConvertToLong()
                 || raw.longValue() < least
                 || raw.longValue() > most) {
-            throw mismatch(in, "number " + raw, goType);
+            throw mismatch(in, "number " + GoJson.number(raw), goType);
         }
         // One node type for whole numbers, so that trees compare by value.
         return NODES.numberNode(raw.longValue());
@@ -249,28 +266,15 @@ final class Converter {
     }
 
     private DecodeException mismatch(TypeSchema in, String kind, String goType) {
+        String path = problems.fieldPath();
+        String target = path.isEmpty() ? "value" : "struct field " + in.goName() + "." + path;
         return new DecodeException(
-                "json: cannot unmarshal "
-                        + kind
-                        + " into Go struct field "
-                        + in.goName()
-                        + "."
-                        + problems.fieldPath()
-                        + " of type "
-                        + goType);
-    }
-
-    private static JsonNode duration(JsonNode raw) throws DecodeException {
-        try {
-            return NODES.stringNode(GoDuration.format(GoDuration.parse(raw.stringValue())));
-        } catch (IllegalArgumentException e) {
-            throw new DecodeException(String.valueOf(e.getMessage()));
-        }
+                "json: cannot unmarshal " + kind + " into Go " + target + " of type " + goType);
     }
 
     private static String goType(FieldSchema field) {
         return switch (field.type()) {
-            case STRING -> "string";
+            case STRING -> field.ref().contains(".") ? field.ref() : "string";
             case BOOLEAN -> "bool";
             case INT32 -> "int32";
             case INT64 -> "int64";

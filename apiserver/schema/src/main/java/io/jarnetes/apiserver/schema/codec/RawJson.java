@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.schema.codec;
 
 import io.jarnetes.base.yaml.Nesting;
+import io.jarnetes.kubemodel.SpelledNumber;
 import io.jarnetes.text.GoQuote;
 import io.jarnetes.text.JsonScanner;
 import java.util.ArrayList;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonParser.NumberType;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
@@ -28,6 +28,7 @@ final class RawJson {
     private static final Pattern HALF = Pattern.compile("\\p{Cs}");
 
     private boolean halves;
+    private boolean infinite;
     private int depth;
 
     /** Names of fields and places in arrays on the way to the parser's current position. */
@@ -38,6 +39,11 @@ final class RawJson {
     /** The messages for duplicate keys: {@code duplicate field "spec.replicas"}. */
     List<String> duplicates() {
         return duplicates;
+    }
+
+    /** Whether there was a number beyond float64. */
+    boolean infinite() {
+        return infinite;
     }
 
     JsonNode read(byte[] body) throws DecodeException {
@@ -54,8 +60,7 @@ final class RawJson {
             return read;
         } catch (TooDeep e) {
             throw new DecodeException("invalid character '" + e.opening + "' exceeded max depth");
-        } catch (NumberFormatException e) {
-            throw new DecodeException("the exponent of a number is out of range");
+
         } catch (JacksonException e) {
             throw malformed(body);
         }
@@ -80,11 +85,11 @@ final class RawJson {
                 yield array;
             }
             case VALUE_STRING -> NODES.stringNode(whole(parser.getString()));
-            case VALUE_NUMBER_INT ->
-                    parser.getNumberType() == NumberType.BIG_INTEGER
-                            ? NODES.numberNode(parser.getBigIntegerValue())
-                            : NODES.numberNode(parser.getLongValue());
-            case VALUE_NUMBER_FLOAT -> NODES.numberNode(parser.getDecimalValue());
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> {
+                JsonNode number = SpelledNumber.read(parser);
+                infinite |= !GoNumbers.isFinite(number);
+                yield number;
+            }
             case VALUE_TRUE -> NODES.booleanNode(true);
             case VALUE_FALSE -> NODES.booleanNode(false);
             default -> NODES.nullNode();

@@ -8,10 +8,11 @@ import tools.jackson.databind.JsonNode;
 /**
  * A document of no known type, such as a patch.
  *
- * @param tree whole numbers are longs, fractions exact decimals
+ * @param tree its numbers are longs where Go reads them as int64
  * @param strictErrors duplicate fields in upstream's words: {@code duplicate field "spec.replicas"}
+ * @param infinite whether it has a number beyond float64
  */
-public record RawTree(JsonNode tree, List<String> strictErrors) {
+public record RawTree(JsonNode tree, List<String> strictErrors, boolean infinite) {
 
     public RawTree {
         strictErrors = List.copyOf(strictErrors);
@@ -27,12 +28,12 @@ public record RawTree(JsonNode tree, List<String> strictErrors) {
             case JSON -> {
                 RawJson reader = new RawJson();
                 JsonNode tree = reader.read(body);
-                yield new RawTree(tree, reader.duplicates());
+                yield new RawTree(tree, reader.duplicates(), reader.infinite());
             }
             case YAML -> {
                 try {
                     Yaml.Document document = Yaml.read(body);
-                    yield new RawTree(document.tree(), document.strictErrors());
+                    yield new RawTree(document.tree(), document.strictErrors(), false);
                 } catch (YamlException e) {
                     throw new DecodeException("error converting YAML to JSON: " + e.getMessage());
                 }

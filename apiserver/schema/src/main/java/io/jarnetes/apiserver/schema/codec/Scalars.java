@@ -1,7 +1,15 @@
 package io.jarnetes.apiserver.schema.codec;
 
+import io.jarnetes.apiserver.schema.FieldSchema;
+import io.jarnetes.apiserver.schema.FieldSchema.Shape;
+import io.jarnetes.apiserver.schema.ScalarType;
+import io.jarnetes.apiserver.schema.TypeSchema;
+import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.text.GoBase64;
+import io.jarnetes.text.GoDuration;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Base64;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -10,10 +18,52 @@ import tools.jackson.databind.node.JsonNodeFactory;
 final class Scalars {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
+    private static final int MILLI_DIGITS = 3;
+
+    /** Go's zero time, which it writes as null. */
+    private static final String NO_TIME = "0001-01-01T00:00:00Z";
+
+    private static final String NO_MICRO_TIME = "0001-01-01T00:00:00.000000Z";
+
     private Scalars() {}
 
+    /**
+     * The canonical form of a field's bytes, quantity, time or duration.
+     *
+     * @param raw a string, or any value for a quantity
+     * @return a null node for the zero time
+     */
+    static JsonNode text(TypeSchema in, FieldSchema field, JsonNode raw) throws DecodeException {
+        return switch (field.type()) {
+            case BYTES -> bytes(raw.stringValue());
+            case QUANTITY -> quantity(raw, isResourceList(in, field));
+            case TIME, MICRO_TIME -> {
+                boolean micro = field.type() == ScalarType.MICRO_TIME;
+                JsonNode time = time(raw, micro);
+                yield time.stringValue().equals(micro ? NO_MICRO_TIME : NO_TIME)
+                        ? NODES.nullNode()
+                        : time;
+            }
+            case DURATION -> duration(raw);
+            default -> throw new IllegalArgumentException(field.type() + " isn't a text");
+        };
+    }
+
+    /** Upstream rounds the lists of the core group's types, wherever those types are used. */
+    private static boolean isResourceList(TypeSchema in, FieldSchema field) {
+        return field.shape() == Shape.MAP && in.name().startsWith("io.k8s.api.core.v1.");
+    }
+
+    private static JsonNode duration(JsonNode raw) throws DecodeException {
+        try {
+            return NODES.stringNode(GoDuration.format(GoDuration.parse(raw.stringValue())));
+        } catch (IllegalArgumentException e) {
+            throw new DecodeException(String.valueOf(e.getMessage()));
+        }
+    }
+
     /** Standard base64; line breaks inside are dropped, as in Go. */
-    static JsonNode bytes(String text) throws DecodeException {
+    private static JsonNode bytes(String text) throws DecodeException {
         try {
             return NODES.stringNode(Base64.getEncoder().encodeToString(GoBase64.decode(text)));
         } catch (IllegalArgumentException e) {
@@ -21,16 +71,21 @@ final class Scalars {
         }
     }
 
-    static JsonNode quantity(JsonNode raw) throws DecodeException {
-        String text = raw.isString() ? raw.stringValue().strip() : raw.toString();
+    private static JsonNode quantity(JsonNode raw, boolean toThousandths) throws DecodeException {
         try {
-            return NODES.stringNode(Quantity.parse(text).text());
+            Quantity given =
+                    Quantity.parse(raw.isString() ? raw.stringValue().strip() : GoJson.text(raw));
+            if (!toThousandths || given.value().scale() <= MILLI_DIGITS) {
+                return NODES.stringNode(given.text());
+            }
+            BigDecimal rounded = given.value().setScale(MILLI_DIGITS, RoundingMode.UP);
+            return NODES.stringNode(Quantity.of(rounded, given.format()).text());
         } catch (NumberFormatException e) {
             throw new DecodeException(String.valueOf(e.getMessage()));
         }
     }
 
-    static JsonNode time(JsonNode raw, boolean micro) throws DecodeException {
+    private static JsonNode time(JsonNode raw, boolean micro) throws DecodeException {
         String text = raw.stringValue();
         if (micro ? GoTime.isPlainMicros(text) : GoTime.isPlainSeconds(text)) {
             // The text is in the form that we write. Stored objects are read very often, so skip
@@ -39,40 +94,5 @@ final class Scalars {
         }
         return NODES.stringNode(
                 GoTime.checked(micro ? GoTime.parseMicro(text) : GoTime.parse(text), micro));
-    }
-
-    /** JSON has no form for an infinite number, so nobody could read an object with one. */
-    static double finite(JsonNode number) throws DecodeException {
-        double value = number.numberValue().doubleValue();
-        if (!Double.isFinite(value)) {
-            throw new DecodeException(
-                    "json: cannot unmarshal number "
-                            + number.asString().replace("E+", "e")
-                            + " into Go value of type float64");
-        }
-        return value;
-    }
-
-    static JsonNode intOrString(JsonNode raw) throws DecodeException {
-        if (raw.isString()) {
-            return raw;
-        }
-        if (!raw.isIntegralNumber() || !raw.canConvertToInt()) {
-            throw intoGoValue(raw, "int32");
-        }
-        return NODES.numberNode(raw.longValue());
-    }
-
-    private static DecodeException intoGoValue(JsonNode raw, String goType) {
-        String kind =
-                switch (raw.getNodeType()) {
-                    case STRING -> "string";
-                    case NUMBER -> goType.equals("string") ? "number" : "number " + raw;
-                    case BOOLEAN -> "bool";
-                    case ARRAY -> "array";
-                    default -> "object";
-                };
-        return new DecodeException(
-                "json: cannot unmarshal " + kind + " into Go value of type " + goType);
     }
 }

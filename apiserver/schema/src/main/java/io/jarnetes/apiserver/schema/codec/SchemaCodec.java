@@ -59,7 +59,12 @@ final class SchemaCodec implements TreeCodec {
             object.put("apiVersion", expected.apiVersion()).put("kind", expected.kind());
         }
         checkNamed(tree, expected, body);
-        return decode(tree, expected, document.strictErrors());
+        Decoded decoded = decode(tree, expected, document.strictErrors());
+        if (document.infinite()) {
+            // Only raw JSON can still have that number, and Go's clients couldn't read it there.
+            GoNumbers.checkFinite(decoded.object());
+        }
+        return decoded;
     }
 
     /** Checks that an object without a Go type names its own kind and version. */
@@ -191,7 +196,7 @@ final class SchemaCodec implements TreeCodec {
 
     private ObjectNode convert(ObjectNode object, Optional<TypeSchema> type, Problems problems)
             throws DecodeException {
-        Converter converter = new Converter(schema, problems);
+        Converter converter = new Converter(schema::require, problems, false);
         return type.isPresent()
                 ? converter.struct(type.get(), object)
                 : custom(object, converter, problems);
@@ -213,6 +218,11 @@ final class SchemaCodec implements TreeCodec {
                             + " into Go value of type v1.ObjectMeta");
         }
         return sorted;
+    }
+
+    @Override
+    public boolean isWellTyped(byte[] json, GroupVersionKind kind) {
+        return schema.type(kind).filter(type -> TypeCheck.passes(schema, type, json)).isPresent();
     }
 
     @Override

@@ -40,6 +40,13 @@ public interface TreeCodec {
     /** {@link #decode} of a tree that exists already, such as the result of a patch. */
     Decoded decode(ObjectNode tree, GroupVersionKind expected) throws DecodeException;
 
+    /**
+     * Whether JSON can be served as it is: it is one line with an object of this built-in kind, and
+     * {@link #decode} would accept it and keep its values. This builds no tree, and says false if
+     * in doubt.
+     */
+    boolean isWellTyped(byte[] json, GroupVersionKind kind);
+
     /** The object in Go's field order with Go's zero values; {@code object} is left alone. */
     ObjectNode canonical(ObjectNode object);
 

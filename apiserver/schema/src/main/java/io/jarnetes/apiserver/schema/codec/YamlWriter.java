@@ -3,6 +3,8 @@ package io.jarnetes.apiserver.schema.codec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jarnetes.base.yaml.Yaml;
+import io.jarnetes.kubemodel.GoJson;
+import io.jarnetes.text.GoFloat;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,8 +63,8 @@ final class YamlWriter {
             }
             case STRING -> node.stringValue();
             case BOOLEAN -> node.booleanValue();
-            case NUMBER ->
-                    node.isIntegralNumber() ? (Object) node.bigIntegerValue() : node.doubleValue();
+            // Upstream writes JSON, and reads that as YAML.
+            case NUMBER -> node.isLong() ? node.longValue() : Yaml.meaningOf(GoJson.number(node));
             default -> null;
         };
     }
@@ -73,12 +75,12 @@ final class YamlWriter {
      */
     private static final class GoStrings extends Representer {
         /**
-         * Dates and sexagesimal numbers: other readers of YAML 1.1 would not read such text as a
-         * string.
+         * The merge key, dates and sexagesimal numbers: other readers of YAML 1.1 would not read
+         * such text as a string.
          */
         private static final Pattern OTHER_READERS =
                 Pattern.compile(
-                        "\\d{4}-\\d\\d?-\\d\\d?(?:[Tt ].*)?"
+                        "<<|\\d{4}-\\d\\d?-\\d\\d?(?:[Tt ].*)?"
                                 + "|[-+]?\\d[\\d_]*(?::[0-5]?\\d)++(?:\\.\\d*)?");
 
         private final Resolver resolver = new KubernetesResolver();
@@ -86,6 +88,11 @@ final class YamlWriter {
         GoStrings(DumperOptions options) {
             super(options);
             representers.put(String.class, data -> string((String) data));
+            representers.put(Double.class, data -> real(GoFloat.of((Double) data)));
+        }
+
+        private Node real(String text) {
+            return representScalar(resolver.resolve(NodeId.scalar, text, true), text);
         }
 
         private Node string(String text) {

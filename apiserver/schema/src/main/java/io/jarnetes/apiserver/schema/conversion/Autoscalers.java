@@ -1,13 +1,9 @@
 package io.jarnetes.apiserver.schema.conversion;
 
+import io.jarnetes.apiserver.schema.codec.AutoscalerAnnotation;
 import io.jarnetes.kubemodel.Trees;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -15,100 +11,82 @@ import tools.jackson.databind.node.ObjectNode;
  * everything else in v2 is kept in annotations.
  */
 final class Autoscalers {
-    private static final String PREFIX = "autoscaling.alpha.kubernetes.io/";
-    private static final JsonMapper MAPPER =
-            JsonMapper.builder().enable(DeserializationFeature.USE_LONG_FOR_INTS).build();
+    private static final String TARGET = "targetCPUUtilizationPercentage";
+    private static final String CURRENT = "currentCPUUtilizationPercentage";
 
     private Autoscalers() {}
 
     static void toV1(ObjectNode object) {
+        AutoscalerAnnotation.dropAll(Trees.child(object, "metadata"));
         ObjectNode spec = Trees.child(object, "spec");
-        ArrayNode others = JsonNodeFactory.instance.arrayNode();
-        JsonNode metrics = spec.remove("metrics");
-        if (metrics != null) {
-            for (JsonNode metric : metrics) {
-                JsonNode target = metric.at("/resource/target/averageUtilization");
-                boolean cpu = metric.at("/resource/name").asString("").equals("cpu");
-                if (cpu && target.isNumber()) {
-                    spec.set("targetCPUUtilizationPercentage", target);
-                } else {
-                    others.add(metric);
-                }
+        ArrayNode others = Trees.array();
+        for (JsonNode metric : spec.path("metrics")) {
+            JsonNode target = cpu(metric, Metrics.TARGET);
+            if (target.isNumber()) {
+                spec.putIfAbsent(TARGET, target);
+            } else {
+                others.add(Metrics.TARGET.toV1(metric));
             }
         }
-        annotate(object, "metrics", others.isEmpty() ? null : others);
-        annotate(object, "behavior", spec.remove("behavior"));
+        spec.remove("metrics");
+        AutoscalerAnnotation.METRICS.write(object, others);
+        AutoscalerAnnotation.BEHAVIOR.write(object, spec.remove("behavior"));
         if (object.get("status") instanceof ObjectNode status) {
-            currentToV1(object, status);
-        }
-    }
-
-    private static void currentToV1(ObjectNode object, ObjectNode status) {
-        JsonNode current = status.remove("currentMetrics");
-        ArrayNode others = JsonNodeFactory.instance.arrayNode();
-        if (current != null) {
-            for (JsonNode metric : current) {
-                JsonNode value = metric.at("/resource/current/averageUtilization");
-                boolean cpu = metric.at("/resource/name").asString("").equals("cpu");
-                if (cpu && value.isNumber()) {
-                    status.set("currentCPUUtilizationPercentage", value);
+            ArrayNode all = Trees.array();
+            for (JsonNode metric : status.path("currentMetrics")) {
+                JsonNode current = cpu(metric, Metrics.CURRENT);
+                if (current.isNumber()) {
+                    status.set(CURRENT, current);
                 }
-                others.add(metric);
+                all.add(Metrics.CURRENT.toV1(metric));
             }
+            status.remove("currentMetrics");
+            AutoscalerAnnotation.CURRENT_METRICS.write(object, all);
+            AutoscalerAnnotation.CONDITIONS.write(object, status.remove("conditions"));
         }
-        annotate(object, "current-metrics", others.isEmpty() ? null : others);
-        annotate(object, "conditions", status.remove("conditions"));
     }
 
+    /** The utilization, if the metric is that of the CPU. */
+    private static JsonNode cpu(JsonNode metric, Metrics side) {
+        boolean cpu =
+                Trees.text(metric, "type").equals("Resource")
+                        && Trees.text(metric, "resource", "name").equals("cpu");
+        return Trees.at(cpu ? metric : null, "resource", side.field(), "averageUtilization");
+    }
+
+    /** The annotations stay; v2's canonical form drops them. */
     static void toV2(ObjectNode object) {
         ObjectNode spec = Trees.child(object, "spec");
-        ArrayNode metrics = JsonNodeFactory.instance.arrayNode();
-        if (take(object, "metrics") instanceof ArrayNode others) {
-            metrics.addAll(others);
-        }
-        JsonNode cpu = spec.remove("targetCPUUtilizationPercentage");
-        if (cpu != null && cpu.isNumber()) {
-            ObjectNode metric = metrics.addObject().put("type", "Resource");
-            ObjectNode resource = metric.putObject("resource").put("name", "cpu");
-            resource.putObject("target").put("type", "Utilization").set("averageUtilization", cpu);
-        }
-        if (!metrics.isEmpty()) {
-            spec.set("metrics", metrics);
-        }
-        JsonNode behavior = take(object, "behavior");
-        if (behavior != null) {
+        ArrayNode metrics = spec.putArray("metrics");
+        AutoscalerAnnotation.METRICS
+                .read(object)
+                .forEach(each -> metrics.add(Metrics.TARGET.toV2(each)));
+        addCpu(metrics, Metrics.TARGET, spec.path(TARGET));
+        spec.remove(TARGET);
+        JsonNode behavior = AutoscalerAnnotation.BEHAVIOR.read(object);
+        if (behavior.hasNonNull("scaleUp") || behavior.hasNonNull("scaleDown")) {
             spec.set("behavior", behavior);
         }
-        JsonNode current = take(object, "current-metrics");
-        JsonNode conditions = take(object, "conditions");
-        if (object.get("status") instanceof ObjectNode status) {
-            status.remove("currentCPUUtilizationPercentage");
-            if (current != null) {
-                status.set("currentMetrics", current);
-            }
-            if (conditions != null) {
-                status.set("conditions", conditions);
-            }
+        ObjectNode status = Trees.child(object, "status");
+        ArrayNode all = status.putArray("currentMetrics");
+        JsonNode current = AutoscalerAnnotation.CURRENT_METRICS.read(object);
+        current.forEach(each -> all.add(Metrics.CURRENT.toV2(each)));
+        if (current.isMissingNode()) {
+            addCpu(all, Metrics.CURRENT, status.path(CURRENT));
+        }
+        status.remove(CURRENT);
+        if (AutoscalerAnnotation.CONDITIONS.read(object) instanceof ArrayNode conditions) {
+            status.set("conditions", conditions);
         }
     }
 
-    private static void annotate(ObjectNode object, String name, @Nullable JsonNode value) {
-        if (value != null && !value.isNull()) {
-            Trees.child(Trees.child(object, "metadata"), "annotations")
-                    .put(PREFIX + name, value.toString());
-        }
-    }
-
-    /** Removes an annotation and returns its content; null if it is missing or isn't JSON. */
-    private static @Nullable JsonNode take(ObjectNode object, String name) {
-        JsonNode text =
-                object.at("/metadata/annotations") instanceof ObjectNode annotations
-                        ? annotations.remove(PREFIX + name)
-                        : null;
-        try {
-            return text == null ? null : MAPPER.readTree(text.asString(""));
-        } catch (JacksonException e) {
-            return null;
+    private static void addCpu(ArrayNode metrics, Metrics side, JsonNode utilization) {
+        if (utilization.isNumber()) {
+            ObjectNode metric = Trees.object().put("type", "Resource");
+            metric.putObject("resource")
+                    .put("name", "cpu")
+                    .set(side.field() + "AverageUtilization", utilization);
+            metrics.add(side.toV2(metric));
         }
     }
 }

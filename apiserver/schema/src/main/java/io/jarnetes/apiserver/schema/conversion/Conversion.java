@@ -53,6 +53,10 @@ public final class Conversion {
             }
             return codec.canonical(object);
         }
+        if (from.groupVersion().equals(Devices.OLD) != to.groupVersion().equals(Devices.OLD)) {
+            Devices.convert(object, to.groupVersion().equals(Devices.OLD));
+            return codec.canonical(object);
+        }
         return object;
     }
 

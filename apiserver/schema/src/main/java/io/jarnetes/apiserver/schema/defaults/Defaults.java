@@ -7,9 +7,7 @@ import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.ScalarType;
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.TypeSchema;
-import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
-import java.math.RoundingMode;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,7 +17,6 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.node.StringNode;
 
 /**
  * Upstream's defaults for every built-in type: rules in code for a type first, then the values of
@@ -27,7 +24,6 @@ import tools.jackson.databind.node.StringNode;
  * Objects must come from the codec; unknown kinds are left alone.
  */
 public final class Defaults implements Defaulting {
-    private static final int MILLI_DIGITS = 3;
 
     private final Schema schema;
     private final Map<String, Map<String, JsonNode>> values = DefaultTable.read();
@@ -98,9 +94,7 @@ public final class Defaults implements Defaulting {
     }
 
     private void descend(FieldSchema field, JsonNode value) {
-        if (field.type() == ScalarType.QUANTITY && value instanceof ObjectNode list) {
-            roundUp(list);
-        }
+
         if (field.type() != ScalarType.OBJECT || value.isNull()) {
             return;
         }
@@ -109,27 +103,6 @@ public final class Defaults implements Defaulting {
             case SINGLE -> struct(type, (ObjectNode) value);
             case LIST, MAP -> value.forEach(item -> struct(type, (ObjectNode) item));
             case MAP_OF_LISTS -> {}
-        }
-    }
-
-    /** Rounds up to thousandths, the finest unit of resource lists. */
-    private static void roundUp(ObjectNode list) {
-        for (Map.Entry<String, JsonNode> entry : list.properties()) {
-            String text = entry.getValue().asString("");
-            if (text.endsWith("n") || text.endsWith("u")) {
-                entry.setValue(StringNode.valueOf(rounded(text)));
-            }
-        }
-    }
-
-    private static String rounded(String text) {
-        try {
-            Quantity given = Quantity.parse(text);
-            return Quantity.of(
-                            given.value().setScale(MILLI_DIGITS, RoundingMode.UP), given.format())
-                    .text();
-        } catch (NumberFormatException e) {
-            return text;
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.schema.defaults;
 
+import io.jarnetes.apiserver.schema.codec.AutoscalerAnnotation;
 import io.jarnetes.apiserver.schema.codec.GoTime;
 import io.jarnetes.kubemodel.Trees;
 import java.time.InstantSource;
@@ -93,11 +94,7 @@ final class GroupRules {
     /** v2's default metric, which a v1 object also gets, because it is stored as v2. */
     private static void cpuTarget(ObjectNode autoscaler) {
         ObjectNode spec = Trees.child(autoscaler, "spec");
-        boolean others =
-                autoscaler
-                        .path("metadata")
-                        .path("annotations")
-                        .has("autoscaling.alpha.kubernetes.io/metrics");
+        boolean others = !AutoscalerAnnotation.METRICS.read(autoscaler).isEmpty();
         if (!others && !spec.has("targetCPUUtilizationPercentage")) {
             spec.put("targetCPUUtilizationPercentage", CPU_PERCENT);
         }

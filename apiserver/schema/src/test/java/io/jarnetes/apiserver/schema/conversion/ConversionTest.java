@@ -9,6 +9,8 @@ import io.jarnetes.apiserver.schema.codec.DecodeException;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
 class ConversionTest {
@@ -57,6 +59,25 @@ class ConversionTest {
         assertThat(v1.at("/spec/targetCPUUtilizationPercentage").asInt()).isEqualTo(80);
         assertThat(v1.path("spec").has("metrics")).isFalse();
         assertThat(conversion.convert(v1, V2).path("spec")).isEqualTo(v2.path("spec"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    ResourceSlice | {devices: [{name: a, nodeName: b}]} | {devices: [{name: a, basic: {nodeName: b}}]}
+                    ResourceClaim | {devices: {requests: [{name: a, exactly: {deviceClassName: b, count: 2}}]}} | {devices: {requests: [{name: a, deviceClassName: b, count: 2}]}}
+                    ResourceClaimTemplate | {spec: {devices: {requests: [{name: a, exactly: {deviceClassName: b}}]}}} | {spec: {devices: {requests: [{name: a, deviceClassName: b}]}}}
+                    """)
+    void devicesAreNestedDifferentlyInV1beta1(String kind, String spec, String oldSpec)
+            throws DecodeException {
+        GroupVersionKind v1 = new GroupVersionKind("resource.k8s.io", "v1", kind);
+        GroupVersionKind beta = new GroupVersionKind("resource.k8s.io", "v1beta1", kind);
+        ObjectNode object = read("spec: " + spec, v1);
+        ObjectNode old = read("spec: " + oldSpec, beta);
+        assertThat(conversion.convert(object.deepCopy(), beta)).isEqualTo(old);
+        assertThat(conversion.convert(old, v1)).isEqualTo(object);
     }
 
     @Test

@@ -6,9 +6,9 @@ import io.jarnetes.apiserver.server.reviews.HookClient;
 import io.jarnetes.apiserver.server.reviews.HookClients;
 import io.jarnetes.apiserver.server.reviews.HookException;
 import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +90,7 @@ record ConversionHook(JsonNode configuration, HookClients clients) {
         }
         ObjectNode answer =
                 clients.of(configuration.path("clientConfig"))
-                        .ask(kind, review.toString().getBytes(StandardCharsets.UTF_8), PATIENCE);
+                        .ask(kind, GoJson.compact(review), PATIENCE);
         if (version.equals("v1")) {
             HookClient.requireKind(answer, kind);
         }

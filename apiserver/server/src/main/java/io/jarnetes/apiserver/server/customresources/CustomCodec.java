@@ -78,6 +78,11 @@ record CustomCodec(TreeCodec codec, Function<GroupVersionKind, @Nullable CustomV
     }
 
     @Override
+    public boolean isWellTyped(byte[] json, GroupVersionKind kind) {
+        return codec.isWellTyped(json, kind);
+    }
+
+    @Override
     public ObjectNode canonical(ObjectNode object) {
         return codec.canonical(object);
     }

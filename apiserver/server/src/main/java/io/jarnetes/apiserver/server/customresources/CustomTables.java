@@ -113,7 +113,10 @@ record CustomTables(
                     value.isNumber()
                             ? NODES.numberNode(value.numberValue().longValue())
                             : NODES.nullNode();
-            case "number" -> value.isNumber() ? value : NODES.nullNode();
+            case "number" ->
+                    value.isNumber()
+                            ? NODES.numberNode(value.numberValue().doubleValue())
+                            : NODES.nullNode();
             case "boolean" -> value.isBoolean() ? value : NODES.nullNode();
             case "date" -> value.isString() ? age(value.stringValue()) : NODES.nullNode();
             default -> NODES.nullNode();

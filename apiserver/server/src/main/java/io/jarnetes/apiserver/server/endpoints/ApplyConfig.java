@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.endpoints;
 
+import io.jarnetes.apiserver.schema.codec.GoNumbers;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
@@ -32,7 +33,7 @@ record ApplyConfig(ObjectNode object, @Nullable String strictError) {
         } catch (YamlException e) {
             throw ApiException.badRequest("error decoding YAML: " + YAML + e.getMessage());
         }
-        JsonNode tree = document.tree();
+        JsonNode tree = GoNumbers.rewritten(document.tree());
         String twice = document.strictError();
         if (tree instanceof ObjectNode object) {
             return new ApplyConfig(object, twice == null ? null : YAML + twice);

@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.TypeSchema;
 import io.jarnetes.apiserver.schema.codec.DecodeException;
+import io.jarnetes.apiserver.schema.codec.GoNumbers;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.RawTree;
 import io.jarnetes.apiserver.server.errors.ApiException;
@@ -15,19 +16,17 @@ import io.jarnetes.apiserver.server.patch.PatchException;
 import io.jarnetes.apiserver.server.patch.StrategicMergePatch;
 import io.jarnetes.apiserver.server.tree.GoText;
 import io.jarnetes.apiserver.server.tree.Meta;
-import io.jarnetes.base.yaml.Nesting;
+import io.jarnetes.kubemodel.GoJson;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** JSON, merge and strategic merge patches; server-side apply is in {@link ApplyVerb}. */
 public final class SchemaPatcher implements Patcher {
 
-    private static final JsonMapper MAPPER = JsonMapper.builder(Nesting.factory().build()).build();
     private static final Set<String> OPERATION_FIELDS = Set.of("op", "path", "from", "value");
     private static final List<String> WITHOUT_STRATEGIC =
             List.of(
@@ -70,7 +69,7 @@ public final class SchemaPatcher implements Patcher {
                 schema.type(definition.gvk())
                         .orElseThrow(() -> ApiException.unsupportedMediaType(WITHOUT_STRATEGIC));
         RawTree tree = read(patch, "");
-        ObjectNode patched = strategic.apply(type, current, tree.tree());
+        ObjectNode patched = strategic.apply(type, current, GoNumbers.rewritten(tree.tree()));
         // Upstream applies the patch to its own type, where it can't change kind and apiVersion.
         Meta.copyField(current, patched, "kind");
         Meta.copyField(current, patched, "apiVersion");
@@ -98,7 +97,7 @@ public final class SchemaPatcher implements Patcher {
 
     private static Patched shown(JsonNode patched, List<String> strictErrors) {
         if (patched instanceof ObjectNode object) {
-            return new Patched(object, () -> MAPPER.writeValueAsString(object), strictErrors);
+            return new Patched(object, () -> GoJson.text(object), strictErrors);
         }
         throw ApiException.badRequest("the patch doesn't result in an object");
     }
@@ -119,6 +118,9 @@ public final class SchemaPatcher implements Patcher {
     private static RawTree read(byte[] patch, String prefix) {
         try {
             RawTree tree = RawTree.read(patch, MediaType.JSON);
+            if (tree.infinite()) {
+                GoNumbers.checkFinite(tree.tree());
+            }
             boolean map = prefix.isEmpty();
             if (map && !tree.tree().isObject()) {
                 throw ApiException.badRequest(

@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.openapi;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.CodedOutputStream;
+import io.jarnetes.kubemodel.GoJson;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -104,7 +105,7 @@ final class Gnostic {
     }
 
     private static void any(Gnostic message, JsonNode value) {
-        message.bytes(2, value.toString().getBytes(UTF_8));
+        message.bytes(2, GoJson.compact(value));
     }
 
     private void info(JsonNode info) {

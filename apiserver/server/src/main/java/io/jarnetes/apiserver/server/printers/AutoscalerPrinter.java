@@ -5,7 +5,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** The row of a HorizontalPodAutoscaler, in its v1 or v2 form. */
+/** The row of a HorizontalPodAutoscaler, in its v2 form. */
 final class AutoscalerPrinter {
     private static final int SHOWN = 2;
 
@@ -26,12 +26,7 @@ final class AutoscalerPrinter {
 
     private static String targets(Row row) {
         List<String> targets = new ArrayList<>();
-        String cpu = row.str("/spec/targetCPUUtilizationPercentage");
-        if (!cpu.isEmpty()) {
-            String current = row.str("/status/currentCPUUtilizationPercentage");
-            targets.add(
-                    "cpu: " + (current.isEmpty() ? "<unknown>" : current + "%") + "/" + cpu + "%");
-        }
+
         int place = 0;
         for (JsonNode metric : row.items("/spec/metrics")) {
             JsonNode status = row.at("/status/currentMetrics/" + place);

@@ -8,6 +8,9 @@ public final class HumanDuration {
     private static final int DAY = 24;
     private static final int YEAR = 365 * DAY;
 
+    /** Go's durations end after 292 years. */
+    private static final long MAX_SECONDS = Duration.ofNanos(Long.MAX_VALUE).toSeconds();
+
     private HumanDuration() {}
 
     /**
@@ -16,7 +19,7 @@ public final class HumanDuration {
      */
     public static String of(Duration duration) {
         // Go truncates towards zero: the last second before now is "0s".
-        long seconds = duration.toMillis() / 1000;
+        long seconds = Math.min(duration.toMillis() / 1000, MAX_SECONDS);
         if (seconds < -1) {
             return "<invalid>";
         }

@@ -89,6 +89,16 @@ public final class Lister {
                 : page(cacher.view(query.resourceVersion()), selection, from, query);
     }
 
+    /**
+     * Fails as a list of the newest state would, if a value in the selection's range can't be
+     * decoded.
+     */
+    public void checkDecodable(Selection selection) {
+        if (cacher.mayHaveUnreadable() || !cacher.ready()) {
+            cacher.view(kv.revision()).check(selection.keyPrefix(), selection.end());
+        }
+    }
+
     /** The number of objects in the cache; 0 until it is loaded. */
     public int count() {
         return cacher.size();
@@ -130,7 +140,7 @@ public final class Lister {
     }
 
     private Listing page(View view, Selection selection, String from, Query query) {
-        view.check(from, selection.end());
+
         List<StoredObject> items = new ArrayList<>();
         String[] next = {""};
         Predicate<StoredObject> take =
@@ -147,6 +157,7 @@ public final class Lister {
                     return true;
                 };
         view.objects().visit(from, selection.end(), take);
+        view.check(from, next[0].isEmpty() ? selection.end() : next[0]);
         if (next[0].isEmpty()) {
             return listing(items, view.revision());
         }

@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.storage;
 
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.base.yaml.Nesting;
+import io.jarnetes.kubemodel.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -10,8 +11,6 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Reads and changes the metadata in an object's JSON without building a tree. */
@@ -22,12 +21,6 @@ final class StoredJson {
             Set.of("name", "generateName", "namespace", "selfLink", "uid");
 
     private static final JsonFactory FACTORY = Nesting.factory().build();
-
-    private static final JsonMapper MAPPER =
-            JsonMapper.builder(FACTORY)
-                    .enable(DeserializationFeature.USE_LONG_FOR_INTS)
-                    .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                    .build();
 
     private StoredJson() {}
 
@@ -100,7 +93,7 @@ final class StoredJson {
     /** {@code metadata} as a tree; the rest of the JSON isn't read. */
     static ObjectNode metadata(byte[] json) {
         try (JsonParser parser = inMetadata(json)) {
-            return MAPPER.readValue(parser, ObjectNode.class);
+            return (ObjectNode) JsonText.read(parser);
         }
     }
 

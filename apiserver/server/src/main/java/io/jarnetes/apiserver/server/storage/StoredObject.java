@@ -1,15 +1,12 @@
 package io.jarnetes.apiserver.server.storage;
 
 import io.jarnetes.apiserver.server.storage.codec.RecentValues;
-import io.jarnetes.base.yaml.Nesting;
 import io.jarnetes.kubemodel.JsonCut;
 import io.jarnetes.kubemodel.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -18,11 +15,6 @@ import tools.jackson.databind.node.ObjectNode;
  * bytes is computed only once.
  */
 public final class StoredObject {
-
-    private static final JsonMapper MAPPER =
-            JsonMapper.builder(Nesting.factory().build())
-                    .enable(DeserializationFeature.USE_LONG_FOR_INTS)
-                    .build();
 
     private static final JsonCut MANAGED_FIELDS = new JsonCut("metadata", "managedFields");
 
@@ -73,7 +65,7 @@ public final class StoredObject {
 
     /** A new tree, which the caller may change. */
     public ObjectNode tree() {
-        return (ObjectNode) MAPPER.readTree(json);
+        return (ObjectNode) JsonText.read(json);
     }
 
     /**
@@ -89,7 +81,7 @@ public final class StoredObject {
      * A cheaper {@link #tree()} for those who don't read managedFields, which may be null in it.
      */
     public ObjectNode treeWithoutManagedFields() {
-        return (ObjectNode) MAPPER.readTree(MANAGED_FIELDS.apply(json));
+        return (ObjectNode) JsonText.read(MANAGED_FIELDS.apply(json));
     }
 
     /** {@code metadata} alone, as a new tree, which the caller may change. */

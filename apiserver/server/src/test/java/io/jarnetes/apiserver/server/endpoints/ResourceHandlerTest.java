@@ -140,7 +140,10 @@ class ResourceHandlerTest {
         create("readable");
 
         RecordedResponse watch =
-                api.watch(MAPS + "?watch=1", "Accept", "application/vnd.kubernetes.protobuf");
+                api.watch(
+                        MAPS + "?watch=1&resourceVersion=0",
+                        "Accept",
+                        "application/vnd.kubernetes.protobuf");
 
         assertThat(watch.nextWrite()).contains("readable");
         watch.close();

@@ -70,7 +70,16 @@ class OddObjectsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", ",\"data\":{oops}}", "}}", "}{}"})
+    @ValueSource(
+            strings = {
+                "",
+                ",\"data\":{oops}}",
+                "}}",
+                "}{}",
+                ",\"data\":5}",
+                ",\"data\":{\"a\":\"?\"}}",
+                ",\"immutable\":1}"
+            })
     void aWatchSkipsAValueThatOnlyBeginsLikeAnObject(String end) throws Exception {
         kv.put(KEY, (HEAD + end).getBytes(UTF_8), 0);
         storage.create("good");

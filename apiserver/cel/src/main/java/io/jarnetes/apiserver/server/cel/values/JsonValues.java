@@ -60,7 +60,11 @@ public final class JsonValues {
             case DOUBLE -> node.isNumber() ? (Object) node.doubleValue() : of(node);
             case TIMESTAMP, DURATION, BYTES ->
                     node.isString() ? formatted(node.stringValue(), type) : of(node);
-            case DYN, BOOL, INT, STRING, OPAQUE -> of(node);
+            case INT ->
+                    node.isFloatingPointNumber()
+                            ? new EvaluationException("invalid data, expected int, got float64")
+                            : of(node);
+            case DYN, BOOL, STRING, OPAQUE -> of(node);
         };
     }
 

@@ -1,8 +1,7 @@
 package io.jarnetes.apiserver.server.admission.optional;
 
 import io.jarnetes.apiserver.schema.codec.DecodeException;
-import io.jarnetes.apiserver.schema.codec.MediaType;
-import io.jarnetes.apiserver.schema.codec.RawTree;
+import io.jarnetes.apiserver.schema.codec.EmbeddedTypes;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Listers;
@@ -133,13 +132,8 @@ record PodTolerationRestriction(Listers listers, JsonNode cluster) implements Ad
 
     private static JsonNode parse(String json) {
         try {
-            JsonNode list =
-                    RawTree.read(json.getBytes(StandardCharsets.UTF_8), MediaType.JSON).tree();
-            byte[] wrapped = Json.bytes(Json.of("tolerations", list));
-            return ConfigFormat.withoutKind(fields("tolerations"))
-                    .read(wrapped)
-                    .path("tolerations");
-        } catch (DecodeException | IllegalArgumentException e) {
+            return EmbeddedTypes.read(json.getBytes(StandardCharsets.UTF_8), "[]v1.Toleration");
+        } catch (DecodeException e) {
             throw ApiException.unclassified(String.valueOf(e.getMessage()));
         }
     }

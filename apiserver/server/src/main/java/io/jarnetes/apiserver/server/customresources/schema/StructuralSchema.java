@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.customresources.schema;
 
+import io.jarnetes.apiserver.schema.codec.GoNumbers;
 import io.jarnetes.apiserver.server.registry.definitions.Keywords;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
@@ -93,7 +94,7 @@ public record StructuralSchema(
                 items,
                 values,
                 allowsOthers(additional, properties.isEmpty()),
-                schema.hasNonNull("default") ? ValueRules.constant(schema.get("default")) : null,
+                schema.hasNonNull("default") ? GoNumbers.rewritten(schema.get("default")) : null,
                 listType(Trees.text(schema, Keywords.LIST_TYPE)),
                 texts(schema.path(Keywords.LIST_KEYS)),
                 Trees.text(schema, Keywords.MAP_TYPE).equals("atomic"),

@@ -1,13 +1,8 @@
 package io.jarnetes.apiserver.server.customresources.schema;
 
-import io.jarnetes.apiserver.schema.codec.DecodeException;
 import io.jarnetes.apiserver.schema.codec.GoNumbers;
-import io.jarnetes.apiserver.schema.codec.MediaType;
-import io.jarnetes.apiserver.schema.codec.RawTree;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.formats.SchemaPattern;
 import io.jarnetes.apiserver.server.registry.definitions.SchemaFormats;
-import io.jarnetes.kubemodel.GoJson;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +48,7 @@ record ValueRules(
         List<Rule> rules = new ArrayList<>(Rule.read(schema));
         schema.path("allOf").forEach(each -> rules.addAll(Rule.read(each)));
         List<JsonNode> enumeration = new ArrayList<>();
-        schema.path("enum").forEach(each -> enumeration.add(constant(each)));
+        schema.path("enum").forEach(each -> enumeration.add(GoNumbers.rewritten(each)));
         return new ValueRules(
                 StructuralSchema.texts(schema.path("required")),
                 List.copyOf(enumeration),
@@ -93,18 +88,5 @@ record ValueRules(
 
     private static @Nullable Long count(JsonNode schema, String name) {
         return schema.path(name).isNumber() ? schema.get(name).asLong() : null;
-    }
-
-    /** A default or an allowed value as objects have it: sorted, and with 1.0 as an integer. */
-    static JsonNode constant(JsonNode value) {
-        if (value.isString() || value.isBoolean()) {
-            return value;
-        }
-        try {
-            byte[] text = GoJson.compact(GoNumbers.of(value.deepCopy()));
-            return GoJson.sorted(GoNumbers.of(RawTree.read(text, MediaType.JSON).tree()));
-        } catch (DecodeException e) {
-            throw ApiException.badRequest(String.valueOf(e.getMessage()));
-        }
     }
 }

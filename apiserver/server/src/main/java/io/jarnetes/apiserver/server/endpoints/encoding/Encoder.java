@@ -100,15 +100,14 @@ public final class Encoder {
 
     /** Encodes an object that a store returned; a Status stays one, whatever was asked for. */
     public Body object(ObjectNode hub) {
-        ObjectNode object = versions.toAsked(hub);
-        if (object.path("kind").asString("").equals("Status")) {
-            return look(tree(object));
+        if (hub.path("kind").asString("").equals("Status")) {
+            return look(tree(hub));
         }
         return switch (accepted.form()) {
-            case OBJECT -> look(tree(object));
-            case TABLE -> look(plain(table(List.of(object), Meta.resourceVersion(object))));
+            case OBJECT -> look(tree(versions.toAsked(hub)));
+            case TABLE -> look(plain(table(List.of(hub), Meta.resourceVersion(hub))));
             case PARTIAL, PARTIAL_LIST ->
-                    look(plain(partial(codec.canonical(object).get("metadata"))));
+                    look(plain(partial(codec.canonical(versions.toAsked(hub)).get("metadata"))));
         };
     }
 
@@ -142,7 +141,7 @@ public final class Encoder {
     byte[] watched(StoredObject stored, boolean firstTable) {
         return switch (accepted.form()) {
             case OBJECT -> versions.encode(stored, accepted.mediaType());
-            case TABLE -> plain(watchedTable(versions.tree(stored), firstTable));
+            case TABLE -> plain(watchedTable(stored.tree(), firstTable));
             case PARTIAL, PARTIAL_LIST -> plain(partial(stored.metadata()));
         };
     }
@@ -311,8 +310,10 @@ public final class Encoder {
     private Pieces tableList(Listing listing) {
         TablePrinter.Rows rows = keptRows();
         List<ObjectNode> objects =
-                rows == null ? listing.items().stream().map(versions::tree).toList() : List.of();
-        ObjectNode table = tables.table(definition, objects, include);
+                rows == null
+                        ? listing.items().stream().map(StoredObject::tree).toList()
+                        : List.of();
+        ObjectNode table = printed(objects);
         table.set("metadata", head("", "", listing).get("metadata"));
         return rows == null ? Pieces.of(plain(table)) : withRows(GoJson.line(table), listing, rows);
     }
@@ -364,8 +365,21 @@ public final class Encoder {
         return out;
     }
 
+    /** The cells come from the store's version, because an older one may lack their fields. */
+    private ObjectNode printed(List<ObjectNode> hubs) {
+        ObjectNode table = tables.table(definition, hubs, include);
+        if (include == IncludeObject.OBJECT && !versions.same()) {
+            for (ObjectNode row : Trees.objects(table, "rows")) {
+                if (row.get("object") instanceof ObjectNode object) {
+                    row.set("object", codec.canonical(versions.toAsked(object)));
+                }
+            }
+        }
+        return table;
+    }
+
     private ObjectNode table(List<ObjectNode> objects, String resourceVersion) {
-        ObjectNode table = tables.table(definition, objects, include);
+        ObjectNode table = printed(objects);
         ObjectNode metadata = table.putObject("metadata");
         Trees.putUnlessEmpty(metadata, "resourceVersion", resourceVersion);
         return table;

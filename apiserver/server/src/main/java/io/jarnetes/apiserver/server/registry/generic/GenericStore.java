@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.registry.generic;
 
 import io.jarnetes.apiserver.schema.GroupResource;
+import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.DeleteOptions;
@@ -188,14 +189,21 @@ public final class GenericStore implements Store {
     public ObjectWatch watch(RequestContext context, ListOptions options) {
         Selection selection = Selectors.selection(info, storage, scope(context), options);
         long revision = ResourceVersions.watchRevision(options);
+        // A client takes the initial events for the whole state, and would act as if an undecodable
+        // object were deleted. The server's own informers do without it, so that it stays usable.
+        Boolean initial = options.sendInitialEvents();
+        boolean complete =
+                (initial == null ? revision < 0 : initial)
+                        && !context.user().equals(UserInfo.loopback());
         return guard(
                 "",
-                () ->
-                        storage.watch(
-                                selection,
-                                revision,
-                                options.allowWatchBookmarks(),
-                                options.sendInitialEvents()));
+                () -> {
+                    if (complete) {
+                        storage.lister().checkDecodable(selection);
+                    }
+                    return storage.watch(
+                            selection, revision, options.allowWatchBookmarks(), initial);
+                });
     }
 
     @Override

@@ -31,7 +31,6 @@ import io.jarnetes.kubemodel.LabelSelector;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 
 /** A store for every built-in resource and subresource that is stored. */
 public final class BuiltInRegistry {
@@ -102,11 +101,25 @@ public final class BuiltInRegistry {
         return ((ServiceStrategy) services.strategy()).repair(registry, clock, warnings);
     }
 
-    /** The version in which a resource's trees are kept: the stored one if it is served. */
+    /**
+     * The version in which a resource's trees are kept: the stored one if it is served and stable,
+     * otherwise the preferred one. Defaults and validation are written for that version.
+     */
     public static GroupVersionKind hubOf(ResourceTable table, ResourceDefinition definition) {
-        Optional<ResourceDefinition> stored = table.find(definition.stored());
-        // Stores of custom resources use the version of the request.
-        return stored.isPresent() && !definition.custom() ? definition.stored() : definition.gvk();
+        if (definition.custom() || !definition.isStored()) {
+            // Stores of custom resources use the version of the request.
+            return definition.gvk();
+        }
+        return table.find(definition.stored())
+                .filter(ResourceDefinition::served)
+                .or(() ->
+                        table.all().stream()
+                                .filter(each ->
+                                        each.group().equals(definition.group())
+                                                && each.plural().equals(definition.plural()))
+                                .findFirst())
+                .orElse(definition)
+                .gvk();
     }
 
     private Strategy serviceStrategy(ServiceSettings services) {

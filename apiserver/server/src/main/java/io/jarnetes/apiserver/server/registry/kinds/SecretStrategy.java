@@ -110,10 +110,7 @@ final class SecretStrategy implements Strategy {
 
     private static void json(JsonNode base64, String at, FieldErrors errors) {
         byte[] text = Base64.getDecoder().decode(base64.asString(""));
-        errors.invalid(
-                at,
-                "<secret contents redacted>",
-                EmbeddedJson.read(text, "map[string]interface {}").complaints());
+        errors.invalid(at, "<secret contents redacted>", EmbeddedJson.complaintsAsMap(text));
     }
 
     /** The number of bytes that a text in Base64 stands for. */

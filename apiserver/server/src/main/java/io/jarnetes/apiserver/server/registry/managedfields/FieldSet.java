@@ -20,10 +20,10 @@ final class FieldSet {
     private final TreeMap<String, FieldSet> children = new TreeMap<>();
     private boolean member;
 
-    /** Whether a client's {@code fieldsV1} has only objects, and keys of the form {@code x:…}. */
+    /** Whether a client's {@code fieldsV1} has only objects, and keys that can be read. */
     static boolean isWellFormed(JsonNode fieldsV1) {
         for (Map.Entry<String, JsonNode> each : fieldsV1.properties()) {
-            if (!(each.getKey().equals(SELF) || each.getKey().startsWith(":", 1))
+            if (!(each.getKey().equals(SELF) || PathElements.isWellFormed(each.getKey()))
                     || !isWellFormed(each.getValue())) {
                 return false;
             }

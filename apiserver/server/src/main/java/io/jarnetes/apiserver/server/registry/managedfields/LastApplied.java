@@ -1,10 +1,14 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.jarnetes.apiserver.schema.codec.DecodeException;
+import io.jarnetes.apiserver.schema.codec.GoNumbers;
+import io.jarnetes.apiserver.schema.codec.MediaType;
+import io.jarnetes.apiserver.schema.codec.RawTree;
 import io.jarnetes.apiserver.server.tree.Meta;
-import io.jarnetes.base.yaml.Nesting;
+import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.kubemodel.Trees;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -19,13 +23,11 @@ final class LastApplied {
     /** The limit of all annotations together, keys included. */
     private static final int MAX_ANNOTATIONS_BYTES = 256 * 1024;
 
-    private static final JsonMapper MAPPER = JsonMapper.builder(Nesting.factory().build()).build();
-
     private LastApplied() {}
 
     /**
      * The fields in the annotation whose values equal those of the object; empty for another
-     * manager, or without such an annotation in this version.
+     * manager, or without a readable annotation in this version.
      */
     static FieldSet allowed(Shape shape, ObjectNode live, String manager) {
         String text = Meta.annotations(live).getOrDefault(ANNOTATION, "");
@@ -34,14 +36,17 @@ final class LastApplied {
         }
         ObjectNode last;
         try {
-            if (!(MAPPER.readTree(text) instanceof ObjectNode read)) {
+            if (!(GoNumbers.of(RawTree.read(text.getBytes(UTF_8), MediaType.JSON).tree())
+                    instanceof ObjectNode read)) {
                 return new FieldSet();
             }
             last = read;
-        } catch (JacksonException e) {
+        } catch (DecodeException e) {
             return new FieldSet();
         }
-        if (!last.path("apiVersion").equals(live.path("apiVersion"))) {
+        if (!last.path("apiVersion").equals(live.path("apiVersion"))
+                || Trees.text(last, "kind").isEmpty()
+                || !TypedConfig.errors(shape, last).isEmpty()) {
             return new FieldSet();
         }
         Comparison differences = Comparison.of(shape, last, live);
@@ -63,7 +68,7 @@ final class LastApplied {
         }
         ObjectNode annotations = Trees.child(Meta.of(object), "annotations");
         // Upstream's encoder ends a document with a line feed.
-        annotations.put(ANNOTATION, MAPPER.writeValueAsString(copy) + "\n");
+        annotations.put(ANNOTATION, GoJson.text(copy) + "\n");
         int bytes =
                 Meta.annotations(object).entrySet().stream()
                         .mapToInt(each -> bytes(each.getKey()) + bytes(each.getValue()))
@@ -74,6 +79,6 @@ final class LastApplied {
     }
 
     private static int bytes(String text) {
-        return text.getBytes(java.nio.charset.StandardCharsets.UTF_8).length;
+        return text.getBytes(UTF_8).length;
     }
 }

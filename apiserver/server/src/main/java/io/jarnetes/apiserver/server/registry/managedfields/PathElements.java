@@ -2,24 +2,25 @@ package io.jarnetes.apiserver.server.registry.managedfields;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.jarnetes.base.yaml.Nesting;
 import io.jarnetes.kubemodel.GoJson;
+import io.jarnetes.kubemodel.JsonText;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
+import io.jarnetes.text.JsonScanner;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The names of list items in FieldsV1, such as {@code v:…} and {@code k:…}. */
 final class PathElements {
 
-    private static final JsonMapper MAPPER = JsonMapper.builder(Nesting.factory().build()).build();
+    private static final Pattern INDEX = Pattern.compile("i:[-+]?[0-9]{1,18}");
 
     private PathElements() {}
 
@@ -73,6 +74,23 @@ final class PathElements {
                 : "";
     }
 
+    /** Whether a name that a client sent has a letter, a colon, and what that letter stands for. */
+    static boolean isWellFormed(String element) {
+        if (!element.startsWith(":", 1)) {
+            return false;
+        }
+        return switch (element.charAt(0)) {
+            case 'k' -> element.substring(2).stripLeading().startsWith("{") && isJson(element);
+            case 'v' -> isJson(element);
+            case 'i' -> INDEX.matcher(element).matches();
+            default -> true;
+        };
+    }
+
+    private static boolean isJson(String element) {
+        return JsonScanner.complaint(element.substring(2).getBytes(UTF_8)).isEmpty();
+    }
+
     /** A stored or sent name with the escapes that {@link #of} writes. */
     static String escaped(String element) {
         return element.startsWith("f:")
@@ -86,7 +104,7 @@ final class PathElements {
         if (element.startsWith("f:")) {
             return "." + rest;
         }
-        JsonNode identity = MAPPER.readTree(rest);
+        JsonNode identity = JsonText.read(rest.getBytes(UTF_8));
         if (element.startsWith("v:")) {
             return "[=" + GoValues.plain(identity) + "]";
         }

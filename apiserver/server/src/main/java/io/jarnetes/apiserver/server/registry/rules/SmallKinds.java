@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.registry.validation.NodeLabels;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
+import io.jarnetes.kubemodel.IntOrPercent;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.ArrayList;
@@ -183,8 +184,7 @@ final class SmallKinds {
             String text = share.text();
             if (!text.matches("[0-9]+%")) {
                 share.invalid(PERCENT);
-            } else if (text.length() > 4
-                    || Integer.parseInt(text.substring(0, text.length() - 1)) > 100) {
+            } else if (IntOrPercent.exceedsAll(text)) {
                 share.invalid("must not be greater than 100%");
             }
         } else if (share.set()) {

@@ -2,6 +2,8 @@ package io.jarnetes.apiserver.server.registry.workloads;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
+import io.jarnetes.kubemodel.IntOrPercent;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -57,7 +59,7 @@ final class DeploymentRules {
     }
 
     private static void atMostAll(JsonNode share, String path, FieldErrors errors) {
-        if (share.isString() && share.asString().matches("[0-9]{1,9}%") && number(share) > 100) {
+        if (IntOrPercent.exceedsAll(Trees.text(share))) {
             errors.invalid(path, share, "must not be greater than 100%");
         }
     }
@@ -103,10 +105,6 @@ final class DeploymentRules {
                             InternalForm.of("StatefulSetUpdateStrategy", strategy),
                             "must be 'RollingUpdate' or 'OnDelete'");
         }
-    }
-
-    private static long number(JsonNode percent) {
-        return Long.parseLong(percent.asString().replace("%", ""));
     }
 
     private static void positive(JsonNode value, String path, FieldErrors errors) {

@@ -6,16 +6,12 @@ import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.schema.defaults.Defaulting;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
-import io.jarnetes.base.yaml.Nesting;
 import io.jarnetes.kubemodel.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Set;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -25,10 +21,6 @@ import tools.jackson.databind.node.ObjectNode;
 public final class StorageCodec {
 
     private static final byte[] PROTOBUF_MAGIC = {'k', '8', 's', 0};
-    private static final JsonMapper MAPPER =
-            JsonMapper.builder(Nesting.factory().build())
-                    .enable(DeserializationFeature.USE_LONG_FOR_INTS)
-                    .build();
 
     /**
      * Upstream sets a Job's labels and a new claim's phase only when it reads these objects, so
@@ -128,9 +120,11 @@ public final class StorageCodec {
         if (isProtobuf(value)) {
             return decodeProtobuf(value);
         }
+        // A value that was edited by hand may begin as ours do. If it were passed on unchecked, no
+        // client could read a list or watch that contains it.
         if (!defaulted
                 && startsWith(value, hubHead)
-                && (recent.contains(value) || isOneLineOfJson(value))) {
+                && (recent.contains(value) || codec.isWellTyped(value, hub))) {
             return withoutNewline(value);
         }
         try {
@@ -151,24 +145,10 @@ public final class StorageCodec {
     }
 
     /**
-     * Whether a value can be passed on as it is. One that was edited by hand may begin as ours do,
-     * and would then break every list and watch that contains it.
-     */
-    private static boolean isOneLineOfJson(byte[] value) {
-        try (JsonParser parser = MAPPER.createParser(value)) {
-            parser.nextToken();
-            parser.skipChildren();
-            return parser.currentLocation().getLineNr() == 1 && parser.nextToken() == null;
-        } catch (JacksonException e) {
-            return false;
-        }
-    }
-
-    /**
      * The schemas make up most of a definition, and no conversion changes them, so they stay text.
      */
     private JsonNode read(byte[] value) {
-        return definitions ? JsonText.read(value, "openAPIV3Schema") : MAPPER.readTree(value);
+        return definitions ? JsonText.read(value, "openAPIV3Schema") : JsonText.read(value);
     }
 
     private byte[] decodeProtobuf(byte[] value) {

@@ -12,10 +12,12 @@ import io.jarnetes.apiserver.server.storage.codec.StoredValues.Encoding;
 import io.jarnetes.apiserver.server.storage.encryption.Encryption;
 import io.jarnetes.apiserver.server.storage.encryption.Transformer;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.kubemodel.GoJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +42,16 @@ class StoredValuesTest {
 
     private static byte[] stored(MediaType type) {
         return TreeCodec.of(Schema.builtIn()).encode(secret(), type);
+    }
+
+    @Test
+    void numbersOfAnySizeKeepTheirText() {
+        String json =
+                "{\"a\":18446744073709552000,\"b\":1E+400,\"c\":12e6,\"d\":0."
+                        + "3".repeat(1100)
+                        + "}";
+        ObjectNode object = StoredValues.inClear().read(KEY, json.getBytes(UTF_8)).object();
+        assertThat(GoJson.text(Objects.requireNonNull(object))).isEqualTo(json);
     }
 
     private Path config(String resources, String provider) throws IOException {
