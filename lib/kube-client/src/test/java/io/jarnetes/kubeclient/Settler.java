@@ -45,7 +45,8 @@ public final class Settler {
     /** Only ends the wait for a thread that is blocked for good. */
     private static final Duration BOUND = Duration.ofSeconds(90);
 
-    private static final long POLL_NANOS = 500_000;
+    private static final long FIRST_POLL_NANOS = 500_000;
+    private static final long LAST_POLL_NANOS = 8_000_000;
 
     private record Reading(
             long progress, Map<Activity, Activity.State> states, List<String> busy) {}
@@ -89,7 +90,7 @@ public final class Settler {
     private Reading awaitRest() {
         long deadline = System.nanoTime() + BOUND.toNanos();
         Map<Activity, Long> firstSteps = new HashMap<>();
-        while (true) {
+        for (long poll = FIRST_POLL_NANOS; ; poll = Math.min(2 * poll, LAST_POLL_NANOS)) {
             Reading now = read();
             server.check();
             if (now.busy().isEmpty() && now.equals(read())) {
@@ -101,7 +102,7 @@ public final class Settler {
                         "not at rest after %d s: %s"
                                 .formatted(BOUND.toSeconds(), describe(now, firstSteps)));
             }
-            LockSupport.parkNanos(POLL_NANOS);
+            LockSupport.parkNanos(poll);
         }
     }
 

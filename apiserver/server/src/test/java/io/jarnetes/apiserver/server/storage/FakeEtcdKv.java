@@ -241,6 +241,12 @@ public final class FakeEtcdKv implements EtcdKv {
         compacted = to;
     }
 
+    /** Compacts up to the present, and frees the memory of all older writes. */
+    public synchronized void forgetPast() {
+        compacted = revision;
+        log.removeIf(write -> write.kv == null || !write.kv.equals(now.get(write.key)));
+    }
+
     /** The revision of the last compaction. */
     public synchronized long compacted() {
         return compacted;
