@@ -1,6 +1,8 @@
 # The image `jarnetes`, compiled from the sources: our programs with a Java runtime of their own, and
 # the tools that the lessons use. Everything else comes from Debian, for the architecture of the base
 # image. docs/guide/docker.md says how to use it.
+#
+# Docker's classic builder and Podman must build it too, so it has no --mount, SHELL or heredoc.
 ARG JARNETES_BASE=debian:trixie-slim
 
 FROM ${JARNETES_BASE} AS jdk
@@ -16,20 +18,26 @@ COPY . /src
 RUN cd /src && grep -rlIZ "$(printf '\r')" . | xargs -0 -r sed -i 's/\r$//' \
  && find . -type f -exec chmod a-x {} + \
  && chmod -R u=rwX,go=rX . && chmod -R a+x hack compose/image docs/labs/member \
- && mv compose/image /lab && mv docs/labs/member /lab/
+ && mv compose/image /lab && mv docs/labs/member /lab/ \
+ && mkdir -p build-settings && mv build-settings /settings && bash hack/lib/authorities /settings /authorities
 # The commit stays out of the build, which would otherwise run again for every one.
 RUN cd /src && bash hack/lib/commit > /lab/commit && rm -rf .git
 
 FROM jdk AS build
+COPY --from=sources /authorities /usr/local/share/ca-certificates
+RUN update-ca-certificates
+COPY --from=sources /settings /settings
 COPY --from=sources /src /src
 WORKDIR /src
-SHELL ["/bin/bash", "-euo", "pipefail", "-c"]
-RUN --mount=type=cache,id=jarnetes-maven,target=/root/.m2,sharing=locked \
-    top=/src; . hack/lib/java; . hack/lib/build; need_java; build_jar
+RUN mkdir -p ~/.m2 && bash hack/lib/maven-settings /settings > ~/.m2/settings.xml \
+ && bash -euo pipefail -c 'top=/src; . hack/lib/java; . hack/lib/build; need_java; build_jar'
 # With a start-up cache for each program, caches would be most of the image.
-RUN top=/src; . hack/lib/java; . hack/lib/build; . hack/lib/bundle; need_java; bundle /opt/jarnetes up
+RUN bash -euo pipefail -c \
+      'top=/src; . hack/lib/java; . hack/lib/build; . hack/lib/bundle; need_java; bundle /opt/jarnetes up'
 
 FROM ${JARNETES_BASE}
+# The package ca-certificates picks these up.
+COPY --from=sources /authorities /usr/local/share/ca-certificates
 RUN apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
       ca-certificates curl docker-cli jq kubectl less nano openssl procps socat \

@@ -22,6 +22,7 @@ services:
     pull_policy: never
     profiles: [start-over]
     network_mode: none
+    security_opt: [label=disable]
     entrypoint: /opt/lab/start-over
     volumes:
       - ./compose:/labs

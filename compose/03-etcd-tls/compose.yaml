@@ -8,6 +8,8 @@ networks:
 x-jarnetes: &jarnetes
   image: jarnetes
   pull_policy: never
+  # SELinux would deny the mounted folders and the socket.
+  security_opt: [label=disable]
   logging:
     driver: json-file
     options: {max-size: 20m, max-file: "2"}

@@ -9,6 +9,8 @@ networks:
 x-jarnetes: &jarnetes
   image: jarnetes
   pull_policy: never
+  # SELinux would deny the mounted folders and the socket.
+  security_opt: [label=disable]
   logging: &logging
     driver: json-file
     options: {max-size: 20m, max-file: "2"}
@@ -17,6 +19,7 @@ x-jarnetes: &jarnetes
 services:
   prometheus:
     image: prom/prometheus:v2.54.1
+    security_opt: [label=disable]
     container_name: prometheus
     logging: *logging
     # The image's own user can't read the administrator's key, which the API server wants to see.
@@ -30,6 +33,7 @@ services:
 
   grafana:
     image: grafana/grafana:9.1.7
+    security_opt: [label=disable]
     container_name: grafana
     logging: *logging
     networks: [etcd]

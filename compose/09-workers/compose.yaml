@@ -3,6 +3,8 @@
 x-jarnetes: &jarnetes
   image: jarnetes
   pull_policy: never
+  # SELinux would deny the mounted folders and the socket.
+  security_opt: [label=disable]
   logging: &logging
     driver: json-file
     options: {max-size: 20m, max-file: "2"}
@@ -27,6 +29,8 @@ x-worker: &worker
   security_opt: [apparmor=unconfined, label=disable, seccomp=unconfined, systempaths=unconfined]
   device_cgroup_rules: ["a *:* rwm"]
   cgroup: private
+  # As in the image, from which Podman drops it.
+  healthcheck: {test: [CMD, worker, health], interval: 3s, timeout: 60s, start_period: 10m, retries: 20}
   # All its Pods together would otherwise weigh as much as one other container.
   cpu_shares: 4096
   tmpfs: ["/run:exec,mode=755"]
@@ -42,6 +46,7 @@ services:
     command: routes
     labels: [io.jarnetes.console]
     cap_add: [NET_ADMIN]
+    security_opt: [label=disable]
     networks:
       default:
         aliases: [control-plane]
@@ -58,6 +63,8 @@ services:
   control-plane:
     <<: *jarnetes
     network_mode: service:network
+    # As in the image, from which Podman drops it.
+    healthcheck: {test: [CMD, /opt/lab/health], interval: 3s, timeout: 60s, start_period: 10m, retries: 20}
     depends_on:
       network: {condition: service_started, restart: true}
     cpu_shares: 4096

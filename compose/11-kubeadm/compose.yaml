@@ -3,6 +3,8 @@
 x-jarnetes: &jarnetes
   image: jarnetes
   pull_policy: never
+  # SELinux would deny the mounted folders and the socket.
+  security_opt: [label=disable]
   logging: &logging
     driver: json-file
     options: {max-size: 20m, max-file: "2"}
@@ -21,6 +23,8 @@ x-node: &node
   security_opt: [apparmor=unconfined, label=disable, seccomp=unconfined, systempaths=unconfined]
   device_cgroup_rules: ["a *:* rwm"]
   cgroup: private
+  # As in the image, from which Podman drops it.
+  healthcheck: {test: [CMD, worker, health], interval: 3s, timeout: 60s, start_period: 10m, retries: 20}
   cpu_shares: 4096
   tmpfs: ["/run:exec,mode=755"]
 

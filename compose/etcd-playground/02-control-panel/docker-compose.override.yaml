@@ -22,6 +22,7 @@ services:
   # needs. A start leaves files that you have changed there alone; generate.sh replaces them.
   certs:
     image: jarnetes
+    security_opt: [label=disable]
     pull_policy: never
     network_mode: none
     working_dir: /lab/certs
@@ -47,6 +48,7 @@ services:
   # Builds the image if there is none, and says what to type when the lab is ready.
   guide:
     <<: *jarnetes
+    security_opt: [label=disable]
     build:
       context: ../../..
       args: [JARNETES_BASE]
@@ -68,6 +70,7 @@ services:
   # docker compose run --rm tools
   tools:
     <<: *jarnetes
+    security_opt: [label=disable]
     profiles: [tools]
     entrypoint: /opt/lab/tools
     # It prints the console's token.

@@ -95,7 +95,10 @@ final class WorkerImage {
                 Files.writeString(context.dir().resolve(file.getKey()), file.getValue());
             }
             ProcessBuilder build = docker.command(arguments(context.dir()));
-            build.environment().putIfAbsent("DOCKER_BUILDKIT", "1");
+            // Only BuildKit skips the stage that downloads the programs. It may need buildx.
+            if (!System.getenv().getOrDefault("JARNETES_WORKER_PROGRAMS", "").isEmpty()) {
+                build.environment().putIfAbsent("DOCKER_BUILDKIT", "1");
+            }
             Process process =
                     Docker.start(build.redirectErrorStream(true).redirectOutput(log.toFile()));
             if (!Docker.await(process, stopped)) {

@@ -56,4 +56,16 @@ class ImageScriptsTest {
         assertThat(output.lines().filter(line -> !line.contains("downloading")))
                 .containsExactly("helm: the download has a wrong checksum", "second", "third");
     }
+
+    @Test
+    void theToolsReachTheLabWithoutAProxy() {
+        String output =
+                inTheImage(
+                        """
+                        mkdir /lab
+                        http_proxy=http://127.0.0.1:9 NO_PROXY=own FORWARD=8=127.0.0.1:9 /opt/lab/tools \
+                          bash -c 'echo $no_proxy; curl -sS --resolve worker-1:7:127.0.0.1 worker-1:7; true'
+                        """);
+        assertThat(output).contains(",own", "Failed to connect to worker-1 port 7");
+    }
 }

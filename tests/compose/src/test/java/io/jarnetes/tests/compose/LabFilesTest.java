@@ -108,4 +108,44 @@ class LabFilesTest {
         }
         assertThat(commented).isEmpty();
     }
+
+    /** Docker's classic builder has no mounts and no heredocs, and Podman ignores SHELL. */
+    @ParameterizedTest
+    @CsvSource({"Dockerfile", "compose/worker/Dockerfile"})
+    void everyBuilderKnowsTheInstructions(String file) throws IOException {
+        assertThat(Files.readAllLines(TOP.resolve(file)))
+                .noneMatch(line -> line.matches("SHELL.*|(RUN|COPY|ADD) (--(?!from=).*|.*<<.*)"));
+    }
+
+    /**
+     * An engine with SELinux denies folders of the host, and Podman drops an image's health check.
+     */
+    @Test
+    void theLabsAssumeNoParticularEngine() throws IOException, YamlException {
+        List<String> checked = new ArrayList<>();
+        for (Path file :
+                Stream.concat(composeFiles().stream(), Stream.of(TOP.resolve("compose.yaml")))
+                        .toList()) {
+            JsonNode services = Yaml.read(Files.readAllBytes(file)).tree().path("services");
+            services.forEachEntry((name, service) -> {
+                if (service.has("image")
+                        && service.path("volumes").toString().matches(".*\"[.$].*")) {
+                    assertThat(service.path("security_opt").toString())
+                            .as("%s in %s", name, file)
+                            .contains("label=disable");
+                    checked.add(name);
+                }
+                service.path("depends_on")
+                        .forEachEntry((other, how) -> {
+                            if (how.toString().contains("service_healthy")) {
+                                assertThat(services.path(other).has("healthcheck"))
+                                        .as("%s in %s", other, file)
+                                        .isTrue();
+                                checked.add("health of " + other);
+                            }
+                        });
+            });
+        }
+        assertThat(checked).contains("tools", "start-over", "grafana", "health of worker-1");
+    }
 }
