@@ -70,9 +70,15 @@ final class SlicePlan {
     Changes changes(Map<Group, List<ObjectNode>> wanted, List<EndpointSlice> existing) {
         Changes changes = new Changes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         List<EndpointSlice> spare = new ArrayList<>();
-        // The garbage collector may take the slices of an earlier owner with this name at any time.
-        existing.forEach(
-                slice -> (slice.controlledBy(owner.uid()) ? spare : changes.delete).add(slice));
+        for (EndpointSlice slice : existing) {
+            if (slice.controlledBy(owner.uid())) {
+                spare.add(slice);
+            } else if (!owner.deleting()) {
+                // The garbage collector may take an earlier owner's slice at any time, so we
+                // replace it. But an owner that is being deleted may have orphaned its slices.
+                changes.delete.add(slice);
+            }
+        }
         List<Draft> drafts = new ArrayList<>();
         wanted.forEach((group, endpoints) -> drafts.addAll(pack(group, endpoints, spare)));
         for (Draft draft : drafts) {

@@ -257,4 +257,17 @@ class EndpointControllersTest {
                 .contains(
                         "FailedToCreateEndpoint: Failed to create endpoint for service ns/web: no");
     }
+
+    @Test
+    void anOrphanedSliceStays() {
+        begin();
+        String name = slice().name();
+        world.edit(Resource.SERVICES, "web", "{metadata: {finalizers: [orphan]}}");
+        world.delete(Resource.SERVICES, "web", "Orphan");
+        world.settle();
+        world.edit(Resource.ENDPOINT_SLICES, name, "{metadata: {ownerReferences: null}}");
+        world.settle();
+
+        assertThat(slice().name()).isEqualTo(name);
+    }
 }
