@@ -70,7 +70,6 @@
           <groupId>io.jarnetes</groupId>
           <artifactId>runtime</artifactId>
           <version>${project.version}</version>
-          <classifier>${jarnetes.platform}</classifier>
           <scope>runtime</scope>
         </dependency>
       </dependencies>

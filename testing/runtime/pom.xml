@@ -12,7 +12,7 @@
   <artifactId>runtime</artifactId>
   <packaging>pom</packaging>
   <name>Jarnetes runtime</name>
-  <description>The Kubernetes control plane that io.jarnetes:testing runs, with a Java of its own; the classifier names the kind of machine.</description>
+  <description>The Kubernetes control plane that io.jarnetes:testing runs, on any system. It has a Java and a start-up cache for the kind of machine that built it, which the classifier names.</description>
 
   <!-- Only hack/package builds this: it makes the jar first. -->
   <build>
@@ -30,6 +30,11 @@
             </goals>
             <configuration>
               <artifacts>
+                <artifact>
+                  <file>${project.build.directory}/runtime.jar</file>
+                  <type>jar</type>
+                </artifact>
+                <!-- For projects that add the runtime of another kind of machine. -->
                 <artifact>
                   <file>${project.build.directory}/runtime.jar</file>
                   <type>jar</type>

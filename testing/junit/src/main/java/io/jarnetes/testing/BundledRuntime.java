@@ -3,26 +3,27 @@ package io.jarnetes.testing;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Predicate;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /**
- * The control plane from the dependency {@code io.jarnetes:runtime}, which exists for each kind of
- * machine. It is unpacked once into the user's cache folder, where later runs find it.
+ * The control plane from the dependency {@code io.jarnetes:runtime}. It holds a package for one
+ * platform, whose jar serves all others too. It is unpacked once into the user's cache folder,
+ * where later runs find it.
  *
  * <p>A JVM may refuse a start-up cache if the jar's modification time has changed, so unpacked
  * files get their original times.
  */
 final class BundledRuntime {
+
+    static final String JAR = "jarnetes.jar";
 
     private static final String RESOURCES = "META-INF/jarnetes/";
 
@@ -46,56 +47,82 @@ final class BundledRuntime {
                         .resolve("jarnetes");
     }
 
-    /** The platform in the words of {@code uname}: {@code linux-x86_64}. */
+    /** The platform in the words of {@code uname}: {@code linux-x86_64}, {@code darwin-arm64}. */
     private static String platform(Properties properties) {
         String system = properties.getProperty("os.name", "").toLowerCase(Locale.ROOT);
-        String machine = properties.getProperty("os.arch", "");
-        return system + "-" + (machine.equals("amd64") ? "x86_64" : machine);
+        return (system + "-" + properties.getProperty("os.arch", ""))
+                .replace("amd64", "x86_64")
+                .replace("mac os x-aarch64", "darwin-arm64")
+                .replace("mac os x", "darwin");
     }
 
     /**
-     * The folder of the unpacked package; empty if there is no such dependency.
+     * The folder of the unpacked package; empty if no dependency has one for this platform.
      *
      * @throws JarnetesException if it can't be unpacked
      */
     Optional<Path> folder() {
-        String id;
-        try (InputStream in = loader.getResourceAsStream(RESOURCES + platform + ".properties")) {
+        return about(platform)
+                .map(about -> unpacked(about.getProperty("id"), platform, name -> true));
+    }
+
+    /**
+     * The jar from the package of any platform; empty if there is no such dependency.
+     *
+     * @throws JarnetesException if it can't be unpacked
+     */
+    Optional<Path> jar() {
+        return about("any")
+                .map(about ->
+                        unpacked(
+                                        about.getProperty("id") + "-jar",
+                                        about.getProperty("platform"),
+                                        JAR::equals)
+                                .resolve(JAR));
+    }
+
+    private Optional<Properties> about(String name) {
+        try (InputStream in = loader.getResourceAsStream(RESOURCES + name + ".properties")) {
             if (in == null) {
                 return Optional.empty();
             }
             Properties about = new Properties();
             about.load(in);
-            id = about.getProperty("id");
+            return Optional.of(about);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private Path unpacked(String id, String archive, Predicate<String> wanted) {
         Path folder = caches.resolve(id);
         if (!Files.isDirectory(folder)) {
             try {
-                unpack(folder);
+                unpack(archive, wanted, folder);
             } catch (IOException e) {
                 throw new JarnetesException(
                         "the control plane can't be unpacked to %s: %s".formatted(folder, e), e);
             }
         }
-        return Optional.of(folder);
+        return folder;
     }
 
     /**
      * Other processes may be unpacking at the same time, so the folder appears only when it is
      * complete.
      */
-    private void unpack(Path folder) throws IOException {
+    private void unpack(String archive, Predicate<String> wanted, Path folder) throws IOException {
         Files.createDirectories(caches);
         Path fresh = Files.createTempDirectory(caches, "new-");
         try {
-            try (InputStream in = loader.getResourceAsStream(RESOURCES + platform + ".zip");
+            try (InputStream in = loader.getResourceAsStream(RESOURCES + archive + ".zip");
                     ZipInputStream zip = new ZipInputStream(in)) {
                 for (ZipEntry entry = zip.getNextEntry();
                         entry != null;
                         entry = zip.getNextEntry()) {
-                    write(zip, entry, fresh);
+                    if (wanted.test(entry.getName())) {
+                        write(zip, entry, fresh);
+                    }
                 }
             }
             Files.move(fresh, folder);
@@ -104,7 +131,7 @@ final class BundledRuntime {
                 throw e;
             }
         } finally {
-            remove(fresh);
+            Folders.delete(fresh);
         }
     }
 
@@ -121,28 +148,5 @@ final class BundledRuntime {
         if (!file.toFile().setExecutable(true)) {
             throw new IOException(file + " can't be made executable");
         }
-    }
-
-    private static void remove(Path folder) throws IOException {
-        if (!Files.exists(folder)) {
-            return;
-        }
-        Files.walkFileTree(
-                folder,
-                new SimpleFileVisitor<>() {
-                    @Override
-                    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-                            throws IOException {
-                        Files.delete(file);
-                        return FileVisitResult.CONTINUE;
-                    }
-
-                    @Override
-                    public FileVisitResult postVisitDirectory(Path each, IOException failure)
-                            throws IOException {
-                        Files.delete(each);
-                        return FileVisitResult.CONTINUE;
-                    }
-                });
     }
 }

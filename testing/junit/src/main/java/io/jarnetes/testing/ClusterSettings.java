@@ -8,10 +8,12 @@ import java.util.List;
  *
  * @param members the number of etcd's members
  * @param nodes the number of simulated nodes, which are named from node-0 on
+ * @param apiOnly whether only etcd and the API server run
  * @param load files or class path resources with Kubernetes objects, in order
  * @param flags additional flags of {@code jarnetes up}
  */
-record ClusterSettings(int members, int nodes, List<String> load, List<String> flags) {
+record ClusterSettings(
+        int members, int nodes, boolean apiOnly, List<String> load, List<String> flags) {
 
     static final int MEMBERS = 1;
     static final int NODES = 2;
@@ -30,8 +32,14 @@ record ClusterSettings(int members, int nodes, List<String> load, List<String> f
                                 "--temporary",
                                 "--ephemeral-ports",
                                 "--data-dir=" + dataDir,
-                                "--members=" + members,
-                                "--nodes=" + nodes));
+                                "--members=" + members));
+        // Without this flag, `up` has the same default, or no nodes if only the API runs.
+        if (nodes != NODES) {
+            words.add("--nodes=" + nodes);
+        }
+        if (apiOnly) {
+            words.add("--api-only");
+        }
         words.addAll(flags);
         return words;
     }

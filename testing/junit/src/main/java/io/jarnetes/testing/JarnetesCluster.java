@@ -2,6 +2,7 @@ package io.jarnetes.testing;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -39,11 +40,16 @@ public final class JarnetesCluster implements AutoCloseable {
 
     private final Path dir;
     private final Path kubeconfig;
+    private final ServerRuntime runtime;
+    private final ClusterSettings settings;
     private final ServerProcess server;
     private final KubernetesClient client;
     private volatile boolean closed;
 
-    private JarnetesCluster(Path dir, ServerProcess server) {
+    private JarnetesCluster(
+            Path dir, ServerRuntime runtime, ClusterSettings settings, ServerProcess server) {
+        this.runtime = runtime;
+        this.settings = settings;
         this.dir = dir;
         this.server = server;
         this.kubeconfig = dir.resolve("pki/admin.kubeconfig");
@@ -73,25 +79,36 @@ public final class JarnetesCluster implements AutoCloseable {
         List<String> command = new ArrayList<>(runtime.command());
         command.addAll(settings.command(dir.toString()));
         Clients.loadClasses();
-        JarnetesCluster cluster = connect(dir, ServerProcess.start(command, SILENCE_LIMIT));
+        ServerProcess server = ServerProcess.start(command, SILENCE_LIMIT);
+        JarnetesCluster cluster;
         try {
-            cluster.server.awaitReady(SILENCE_LIMIT);
+            cluster = new JarnetesCluster(dir, runtime, settings, server);
+        } catch (RuntimeException | Error e) {
+            try (server) {
+                // A start that fails removes its keys, and has the better message.
+                server.awaitReady(SILENCE_LIMIT);
+            }
+            throw e;
+        }
+        try {
+            server.awaitReady(SILENCE_LIMIT);
             settings.load().forEach(location -> Manifests.load(cluster.client, location, PATIENCE));
             cluster.save(START);
             return cluster;
         } catch (RuntimeException | Error e) {
-            cluster.close();
+            // The logs stay, because the message may name them.
+            cluster.stop();
             throw e;
         }
     }
 
-    private static JarnetesCluster connect(Path dir, ServerProcess server) {
-        try {
-            return new JarnetesCluster(dir, server);
-        } catch (RuntimeException | Error e) {
-            server.close();
-            throw e;
-        }
+    boolean apiOnly() {
+        return settings.apiOnly();
+    }
+
+    /** The certificate of the API server's CA. */
+    Path ca() {
+        return dir.resolve("pki/ca.crt");
     }
 
     /**
@@ -233,6 +250,15 @@ public final class JarnetesCluster implements AutoCloseable {
      */
     public String keep() {
         server.keep();
+        if (File.separatorChar == '\\') {
+            // Windows' shells can't read the file, and their kill would leave the data behind.
+            return """
+            The cluster is still there. To look into it, and to stop it and remove its data:
+              kubectl --kubeconfig "%s" get all,events -A
+              "%s" -jar "%s" stop --data-dir "%s"\
+            """
+                    .formatted(kubeconfig, runtime.java(), runtime.jar(), dir);
+        }
         return """
         The cluster is still there. To look into it, and to stop it and remove its data:
           . %s
@@ -245,6 +271,18 @@ public final class JarnetesCluster implements AutoCloseable {
     /** Stops everything and removes its data. */
     @Override
     public void close() {
+        stop();
+        if (!server.isKept()) {
+            try {
+                // The control plane can't do this if it is killed, or on Windows has a file open.
+                Folders.delete(dir);
+            } catch (IOException e) {
+                System.err.println("jarnetes: " + dir + " can't be removed: " + e);
+            }
+        }
+    }
+
+    private void stop() {
         closed = true;
         Clients.close(client);
         server.close();
@@ -255,6 +293,7 @@ public final class JarnetesCluster implements AutoCloseable {
 
         private int members = ClusterSettings.MEMBERS;
         private int nodes = ClusterSettings.NODES;
+        private boolean apiOnly;
         private final List<String> load = new ArrayList<>();
         private final List<String> flags = new ArrayList<>();
 
@@ -272,6 +311,12 @@ public final class JarnetesCluster implements AutoCloseable {
             return this;
         }
 
+        /** Runs only etcd and the API server; see {@link JarnetesTest#apiOnly}. */
+        public Builder apiOnly() {
+            apiOnly = true;
+            return this;
+        }
+
         /**
          * Files or class path resources, in YAML or JSON, whose objects exist after the start and
          * after every reset.
@@ -281,7 +326,7 @@ public final class JarnetesCluster implements AutoCloseable {
             return this;
         }
 
-        /** Additional flags of {@code jarnetes up}, such as {@code --v=4}. */
+        /** Additional flags of {@code jarnetes up}, such as {@code --kube-apiserver-arg=v=4}. */
         public Builder flags(String... more) {
             flags.addAll(List.of(more));
             return this;
@@ -293,7 +338,7 @@ public final class JarnetesCluster implements AutoCloseable {
          * @throws JarnetesException if it can't be started; the message says why
          */
         public JarnetesCluster start() {
-            return JarnetesCluster.start(new ClusterSettings(members, nodes, load, flags));
+            return JarnetesCluster.start(new ClusterSettings(members, nodes, apiOnly, load, flags));
         }
     }
 }

@@ -6,15 +6,24 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
+import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /** The JUnit extension behind {@link JarnetesTest}. */
-final class JarnetesExtension implements ParameterResolver, AfterTestExecutionCallback {
+final class JarnetesExtension
+        implements BeforeAllCallback,
+                TestInstancePreConstructCallback,
+                BeforeEachCallback,
+                ParameterResolver,
+                AfterTestExecutionCallback {
 
     static final String KEEP = "jarnetes.keep";
 
@@ -34,6 +43,57 @@ final class JarnetesExtension implements ParameterResolver, AfterTestExecutionCa
      * the same one.
      */
     private record Place(Store store, Object key) {}
+
+    /** Ends a class's use of the default client, after all extensions are done with the class. */
+    @SuppressWarnings("deprecation") // what JUnit before 5.13 closes
+    private record Claim(ExtensionContext owner) implements Store.CloseableResource, AutoCloseable {
+        @Override
+        public void close() {
+            DefaultClient.JVM.release(owner);
+        }
+    }
+
+    /** JUnit calls this before it initialises the test class, or calls any other extension. */
+    JarnetesExtension() {
+        DefaultClient.JVM.publish();
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        claim(context);
+    }
+
+    /** With one instance for all tests, the instance and its application precede beforeAll. */
+    @Override
+    public void preConstructTestInstance(
+            TestInstanceFactoryContext factory, ExtensionContext context) {
+        claim(context);
+    }
+
+    /** The class has a new cluster if the first one was kept after a failure. */
+    @Override
+    public void beforeEach(ExtensionContext context) {
+        claim(context);
+    }
+
+    private static void claim(ExtensionContext context) {
+        if (!DefaultClient.isWanted()) {
+            return;
+        }
+        ExtensionContext owner = classContext(context);
+        JarnetesCluster cluster = cluster(owner);
+        Claim claim = new Claim(owner);
+        owner.getStore(NAMESPACE).getOrComputeIfAbsent(claim, key -> claim);
+        DefaultClient.JVM.claim(owner, cluster);
+    }
+
+    private static ExtensionContext classContext(ExtensionContext context) {
+        ExtensionContext owner = context;
+        while (owner.getTestMethod().isPresent()) {
+            owner = owner.getParent().orElseThrow();
+        }
+        return owner;
+    }
 
     @Override
     public boolean supportsParameter(ParameterContext context, ExtensionContext extension) {
@@ -80,18 +140,15 @@ final class JarnetesExtension implements ParameterResolver, AfterTestExecutionCa
         if (!annotation.exclusive()) {
             return new Place(context.getRoot().getStore(NAMESPACE), settings);
         }
-        ExtensionContext owner = context;
-        while (owner.getTestMethod().isPresent()) {
-            owner = owner.getParent().orElseThrow();
-        }
         // A store also finds what enclosing classes have stored, so the key names the class.
-        return new Place(owner.getStore(NAMESPACE), annotatedClass(context));
+        return new Place(classContext(context).getStore(NAMESPACE), annotatedClass(context));
     }
 
     private static ClusterSettings settings(JarnetesTest annotation) {
         return new ClusterSettings(
                 annotation.members(),
                 annotation.nodes(),
+                annotation.apiOnly(),
                 List.of(annotation.load()),
                 List.of(annotation.flags()));
     }

@@ -20,8 +20,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *   <li>{@link EtcdAccess}.
  * </ul>
  *
- * <p>The cluster starts when the first parameter needs it. All classes of a run with equal settings
- * share it, even if they run in parallel, unless they are {@link #exclusive}.
+ * <p>The cluster starts before the class. All classes of a run with equal settings share it, even
+ * if they run in parallel, unless they are {@link #exclusive}.
+ *
+ * <p>While the class runs, Fabric8's default configuration leads to its cluster. Afterwards, or if
+ * the start fails, it leads nowhere in this JVM, so that an application never reaches a real
+ * cluster. The system property {@code jarnetes.defaultClient=false} leaves it alone.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -37,12 +41,18 @@ public @interface JarnetesTest {
     int nodes() default ClusterSettings.NODES;
 
     /**
+     * Whether only etcd and the API server run, as in envtest. Nothing then overwrites a status,
+     * collects garbage or empties a deleted namespace, and Pods need no ServiceAccount.
+     */
+    boolean apiOnly() default false;
+
+    /**
      * Files or class path resources, in YAML or JSON, with Kubernetes objects that must exist
      * before the tests, such as CustomResourceDefinitions.
      */
     String[] load() default {};
 
-    /** Additional flags of {@code jarnetes up}, such as {@code --v=4}. */
+    /** Additional flags of {@code jarnetes up}, such as {@code --kube-apiserver-arg=v=4}. */
     String[] flags() default {};
 
     /**

@@ -39,7 +39,9 @@ record OwnNamespace(JarnetesCluster cluster, String name)
         Namespace namespace = new Namespace();
         namespace.setMetadata(metadata(name));
         cluster.client().resource(namespace).create();
-        awaitAccount(cluster, name);
+        if (!cluster.apiOnly()) {
+            awaitAccount(cluster, name);
+        }
         return new OwnNamespace(cluster, name);
     }
 
@@ -49,16 +51,24 @@ record OwnNamespace(JarnetesCluster cluster, String name)
      * a new JVM.
      */
     private static void awaitAccount(JarnetesCluster cluster, String namespace) {
-        String path = "/api/v1/namespaces/" + namespace + "/serviceaccounts/default";
         for (int i = 0; i < GETS; i++) {
-            if (cluster.client().raw(path) != null) {
+            if (hasAccount(cluster, namespace)) {
                 return;
             }
+        }
+        if (!hasAccount(cluster, "default")) {
+            // A flag has switched the controller off.
+            return;
         }
         ServiceAccount account = new ServiceAccount();
         account.setMetadata(metadata("default"));
         account.getMetadata().setNamespace(namespace);
         cluster.awaitReady(account);
+    }
+
+    private static boolean hasAccount(JarnetesCluster cluster, String namespace) {
+        return cluster.client().raw("/api/v1/namespaces/" + namespace + "/serviceaccounts/default")
+                != null;
     }
 
     /** Avoids Fabric8's builders, because loading their classes would delay the first test. */

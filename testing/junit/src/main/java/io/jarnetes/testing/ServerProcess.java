@@ -178,6 +178,10 @@ final class ServerProcess implements AutoCloseable {
         kept = true;
     }
 
+    synchronized boolean isKept() {
+        return kept;
+    }
+
     long pid() {
         return process.pid();
     }
@@ -200,6 +204,6 @@ final class ServerProcess implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        process.destroyForcibly();
+        process.destroyForcibly().onExit().join();
     }
 }

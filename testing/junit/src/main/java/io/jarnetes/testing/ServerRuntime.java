@@ -49,6 +49,9 @@ record ServerRuntime(Path java, Path jar) {
                         String.valueOf(jar.getFileName()).replaceFirst("(\\.jar)?$", ".aot"));
         if (prepare(cache)) {
             words.add("-XX:AOTCache=" + cache);
+            // The cache has machine code for the processor that made it, and the JVM checks
+            // nothing.
+            words.addAll(List.of("-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching"));
             // Suppresses the warning if another Java refuses the cache.
             words.addAll(List.of("-Xlog:disable", "-Xlog:all=error,aot*=off:stderr"));
         }

@@ -6,6 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -67,6 +68,7 @@ class ExtensionTest {
     @Test
     void aNestedClassGetsTheClusterOfItsOwnAnnotation() {
         run(OuterCase.class)
+                .configurationParameter("junit.jupiter.execution.parallel.enabled", "false")
                 .execute()
                 .testEvents()
                 .assertStatistics(events -> events.succeeded(2).failed(0));
@@ -191,6 +193,8 @@ class ExtensionTest {
             void hasItsOwn(KubernetesClient client, @TestNamespace String namespace) {
                 assertThat(client.nodes().list().getItems()).hasSize(1);
                 assertThat(client.namespaces().withName(namespace).get()).isNotNull();
+                assertThat(Config.autoConfigure(null).getMasterUrl())
+                        .endsWith(":" + client.getMasterUrl().getPort() + "/");
             }
         }
     }

@@ -3,6 +3,7 @@ package io.jarnetes.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -20,6 +21,9 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RuntimeFinderTest {
 
@@ -100,7 +104,7 @@ class RuntimeFinderTest {
         Path bin = Files.createDirectories(root.resolve("bin"));
         Files.createSymbolicLink(
                 bin.resolve("jarnetes"), root.resolve("opt/jarnetes-1/bin/jarnetes"));
-        env.put("PATH", root.resolve("nowhere") + ":" + bin);
+        env.put("PATH", root.resolve("nowhere") + File.pathSeparator + bin);
         ServerRuntime found = find();
         assertThat(found.jar()).isEqualTo(there.jar().toRealPath());
         assertThat(found.java()).isEqualTo(there.java().toRealPath());
@@ -151,7 +155,7 @@ class RuntimeFinderTest {
                 Files.writeString(
                         root.resolve("jarnetes.aot"), "date=000000000030" + contents + "1");
         Files.setLastModifiedTime(cache, FileTime.fromMillis(20_000));
-        assertThat(runtime.command()).contains("-XX:AOTCache=" + cache);
+        assertThat(runtime.command()).contains("-XX:AOTCache=" + cache, "-XX:-AOTAdapterCaching");
         assertThat(Files.getLastModifiedTime(jar)).isEqualTo(FileTime.fromMillis(30_000));
         Files.writeString(jar, contents + "2");
         Files.setLastModifiedTime(jar, FileTime.fromMillis(10_000));
@@ -159,11 +163,12 @@ class RuntimeFinderTest {
     }
 
     /** The parts of the jar io.jarnetes:runtime that matter here. */
-    private ClassLoader dependency() throws IOException {
+    private ClassLoader dependency(String platform) throws IOException {
         Path folder = Files.createDirectories(root.resolve("dependency/META-INF/jarnetes"));
-        Files.writeString(folder.resolve("linux-x86_64.properties"), "id=1-a\n");
+        Files.writeString(folder.resolve(platform + ".properties"), "id=1-a\n");
+        Files.writeString(folder.resolve("any.properties"), "id=1-a\nplatform=" + platform);
         try (ZipOutputStream zip =
-                new ZipOutputStream(Files.newOutputStream(folder.resolve("linux-x86_64.zip")))) {
+                new ZipOutputStream(Files.newOutputStream(folder.resolve(platform + ".zip")))) {
             for (String name : List.of("java/bin/java", "jarnetes.jar")) {
                 ZipEntry entry = new ZipEntry(name);
                 entry.setLastModifiedTime(FileTime.fromMillis(1_767_225_601_000L));
@@ -179,7 +184,7 @@ class RuntimeFinderTest {
         properties.setProperty("os.name", "Linux");
         properties.setProperty("os.arch", "amd64");
         env.put("XDG_CACHE_HOME", root.resolve("caches").toString());
-        RuntimeFinder finder = new RuntimeFinder(properties, env, root, dependency());
+        RuntimeFinder finder = new RuntimeFinder(properties, env, root, dependency("linux-x86_64"));
         Path folder = root.resolve("caches/jarnetes/1-a");
 
         ServerRuntime found = finder.runtime();
@@ -199,11 +204,51 @@ class RuntimeFinderTest {
     }
 
     @Test
-    void aDependencyForOtherPlatformsIsIgnored() throws IOException {
-        properties.setProperty("os.name", "Linux");
-        properties.setProperty("os.arch", "aarch64");
-        ClassLoader dependency = dependency();
-        assertThatThrownBy(() -> new RuntimeFinder(properties, env, root, dependency).runtime())
-                .hasMessageStartingWith("no Jarnetes was found");
+    void otherPlatformsTakeOnlyTheJarOfTheDependency() throws IOException {
+        properties.setProperty("os.name", "Windows 11");
+        properties.setProperty("os.arch", "amd64");
+        properties.setProperty("user.home", root.toString());
+        Path java = java("opt/jdk", "25");
+        ServerRuntime found =
+                new RuntimeFinder(properties, env, root, dependency("linux-x86_64")).runtime();
+        assertThat(found.java()).isEqualTo(java);
+        assertThat(found.jar()).hasContent("jarnetes.jar");
+        assertThat(Folders.below(root.resolve(".cache/jarnetes/1-a-jar")))
+                .containsExactly(found.jar());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Mac OS X,aarch64,darwin-arm64",
+        "Mac OS X,x86_64,darwin-x86_64",
+        "Linux,aarch64,linux-aarch64"
+    })
+    void aPackageIsFoundUnderTheNameThatUnameGives(String system, String machine, String name)
+            throws IOException {
+        properties.setProperty("os.name", system);
+        properties.setProperty("os.arch", machine);
+        properties.setProperty("user.home", root.toString());
+        assertThat(new RuntimeFinder(properties, env, root, dependency(name)).runtime().java())
+                .isEqualTo(root.resolve(".cache/jarnetes/1-a/java/bin/java"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "me/.jdks/temurin-25",
+                "me/.sdkman/candidates/java/25-tem",
+                "me/Library/Java/JavaVirtualMachines/25/Contents/Home",
+                "opt/homebrew/opt/openjdk/libexec/openjdk.jdk/Contents/Home",
+                "Program Files/Eclipse Adoptium/jdk-25",
+                "on the path"
+            })
+    void anInstalledJavaIsFound(String home) throws IOException {
+        env.put("JARNETES_RUNTIME", file("jarnetes.jar").toString());
+        properties.setProperty("user.home", root.resolve("me").toString());
+        env.put("PROGRAMFILES", root.resolve("Program Files").toString());
+        env.put("Path", root.resolve("on the path/bin").toString());
+        Path java = java(home, "25");
+        Path exe = Files.move(java, java.resolveSibling("java.exe"));
+        assertThat(find().java().toRealPath()).isEqualTo(exe.toRealPath());
     }
 }

@@ -51,8 +51,13 @@ class HackTest {
                 . %2$s/lib/java
                 java_feature() { case $1 in "$HOME"/*) echo 25 ;; *) echo 17 ;; esac; }
                 find_java && echo "$JAVA_HOME"
-                """.formatted(dir.toRealPath(), HACK);
-        for (String place : List.of("on the path", ".jdks/25", "Library/Java/JavaVirtualMachines/25/Contents/Home")) {
+                """
+                        .formatted(dir.toRealPath(), HACK);
+        for (String place :
+                List.of(
+                        "on the path",
+                        ".jdks/25",
+                        "Library/Java/JavaVirtualMachines/25/Contents/Home")) {
             Path home = dir.toRealPath().resolve(place);
             Path javac = Files.createDirectories(home.resolve("bin")).resolve("javac");
             assertThat(Files.createFile(javac).toFile().setExecutable(true)).isTrue();

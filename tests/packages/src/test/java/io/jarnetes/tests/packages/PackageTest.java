@@ -127,7 +127,7 @@ class PackageTest {
                             "<connection>scm:git:" + address + "</connection>",
                             "<license>",
                             "<developer>")
-                    .doesNotContain("<parent>");
+                    .doesNotContain("<parent>", "<classifier>");
         }
         String packed =
                 "<repositories><repository><id>packed</id><url>file://%s</url></repository></repositories>"
@@ -144,6 +144,17 @@ class PackageTest {
                         + HACK
                         + "/lib/java && need_java && need_maven && cd "
                         + project;
+        assertThat(tools.ok(maven + " && maven -Dmaven.repo.local=" + dir.resolve("m2") + " test"))
+                .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+        // The example for Spring Boot is a project of its own, too.
+        String example = "testing/examples/spring-boot";
+        tools.ok(
+                "rm -r %1$s && cp -R %2$s %1$s && rm -rf %1$s/target"
+                        .formatted(project, Checkout.path(example)));
+        Files.writeString(
+                project.resolve("pom.xml"),
+                Files.readString(project.resolve("pom.xml"))
+                        .replace("</project>", packed + "</project>"));
         assertThat(tools.ok(maven + " && maven -Dmaven.repo.local=" + dir.resolve("m2") + " test"))
                 .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
         // Otherwise JUnit would warn about every link that leads out of its folder.
