@@ -67,6 +67,15 @@ class StartUpCacheTest {
         assertThat(flags("up")).contains("-XX:AOTCache=" + cache);
     }
 
+    /** Such code dies of an illegal instruction on a processor with fewer features. */
+    @Test
+    void machineCodeIsNeitherCachedNorUsed() throws IOException {
+        String off = "-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching";
+        assertThat(train("", "echo \"$@\" > words\n" + WRITE_CACHE).status()).isZero();
+        assertThat(dir.resolve("words")).content().contains(off);
+        assertThat(flags("pki")).contains("-XX:AOTCache=", off);
+    }
+
     /** Some runtimes refuse the cache otherwise. */
     @Test
     void aCopiedJarGetsTheDateOfItsTrainingBack() throws IOException {

@@ -36,6 +36,8 @@ public final class JavaCommand {
         command.addAll(List.of("-Xlog:disable", "-Xlog:all=error,aot*=off:stderr"));
         // Most processes need only a small part of what the training has compiled.
         command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining"));
+        // A kept bundle may come from another processor.
+        command.addAll(List.of("-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching"));
         command.addAll(List.of("-jar", bundle.jar().toString()));
         command.addAll(List.of(words));
         return command;
