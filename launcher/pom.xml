@@ -69,6 +69,14 @@
         <directory>../compose/worker</directory>
         <targetPath>io/jarnetes/launcher/worker-image</targetPath>
       </resource>
+      <!-- `jarnetes launchers` takes the JVM's flags from this copy. -->
+      <resource>
+        <directory>../hack/lib</directory>
+        <includes>
+          <include>flags</include>
+        </includes>
+        <targetPath>io/jarnetes/launcher/install</targetPath>
+      </resource>
     </resources>
     <plugins>
       <plugin>
@@ -183,6 +191,8 @@
                   <mainClass>io.jarnetes.Main</mainClass>
                   <manifestEntries>
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+                    <!-- For Platform.useUnixText, which sets the line separator on Windows. -->
+                    <Add-Opens>java.base/java.lang</Add-Opens>
                     <Implementation-Version>${project.version}</Implementation-Version>
                   </manifestEntries>
                 </transformer>

@@ -5,7 +5,6 @@ import java.lang.classfile.ClassFileVersion;
 import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
-import java.net.URI;
 import java.net.URLClassLoader;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -22,7 +21,6 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.Map;
 import java.util.Optional;
 import java.util.zip.ZipFile;
 
@@ -80,9 +78,11 @@ final class PrepareClasses {
     }
 
     private static void prepare(Path jar, Optional<String> commit) throws IOException {
-        try (URLClassLoader loader = new URLClassLoader(new java.net.URL[] {jar.toUri().toURL()});
-                FileSystem files =
-                        FileSystems.newFileSystem(URI.create("jar:" + jar.toUri()), Map.of())) {
+        // Closing the file system replaces the jar, and Windows can't replace an open file. So the
+        // loader is closed first.
+        try (FileSystem files = FileSystems.newFileSystem(jar);
+                URLClassLoader loader =
+                        new URLClassLoader(new java.net.URL[] {jar.toUri().toURL()})) {
             if (commit.isPresent()) {
                 Files.writeString(files.getPath(COMMIT), commit.get() + "\n");
             }

@@ -5,6 +5,8 @@ import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.log.JavaLogs;
 import io.jarnetes.launcher.commands.CommandName;
+import io.jarnetes.launcher.install.Installation;
+import io.jarnetes.launcher.install.Training;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.TextEncoding;
 import io.jarnetes.launcher.text.UserException;
@@ -28,6 +30,12 @@ public final class Launcher {
 
     /** Runs the program that the first word names and exits with its status. */
     public static void main(String[] args) {
+        exitAfter(Platform.current().arguments(List.of(args)));
+    }
+
+    /** The same for words that aren't this process's own arguments. */
+    public static void exitAfter(List<String> words) {
+        Platform.current().useUnixText();
         CompletableFuture<Void> stop = new CompletableFuture<>();
         // The JVM doesn't handle a signal that was ignored when it started, as with SIGHUP under
         // nohup.
@@ -39,8 +47,13 @@ public final class Launcher {
             }
         }
         prepareProcess();
-        List<String> words = Platform.current().arguments(List.of(args));
-        int status = run(words, System.getenv(), stop);
+        Map<String, String> env = System.getenv();
+        if (Boolean.getBoolean(Installation.PROPERTY)) {
+            Installation installation = Installation.current();
+            env = installation.named(env);
+            Training.startIfNeeded(installation);
+        }
+        int status = run(words, env, stop);
         System.out.flush();
         System.err.flush();
         // Ends the process even if libraries have left non-daemon threads running.

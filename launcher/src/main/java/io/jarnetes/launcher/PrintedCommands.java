@@ -6,10 +6,10 @@ import io.jarnetes.launcher.components.ComponentRules;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.network.Machine;
+import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.workers.WorkerRules;
 import io.jarnetes.pki.Profiles;
-import io.jarnetes.text.Shell;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -78,6 +78,6 @@ record PrintedCommands(List<String> commands, List<String> notes) {
     }
 
     private static String line(CommandName command, String program, List<String> args) {
-        return command.text() + " " + program + " " + Shell.line(args);
+        return command.text() + " " + program + " " + ShellSyntax.current().line(args);
     }
 }

@@ -14,6 +14,7 @@ import io.jarnetes.launcher.commands.StopCommand;
 import io.jarnetes.launcher.commands.VersionCommand;
 import io.jarnetes.launcher.docker.LoadCommand;
 import io.jarnetes.launcher.faults.MemberCommand;
+import io.jarnetes.launcher.install.LaunchersCommand;
 import io.jarnetes.launcher.registry.ConsoleCommand;
 import io.jarnetes.launcher.registry.RegistryCommand;
 import io.jarnetes.launcher.workers.WorkerSupport;
@@ -40,6 +41,7 @@ final class Programs {
         commands.put("console", ConsoleCommand::new);
         commands.put("pki", PkiCommand::new);
         commands.put(WorkerSupport.NAME, WorkerSupport::new);
+        commands.put("launchers", LaunchersCommand::new);
         commands.put("completion", CompletionCommand::new);
         commands.put("version", VersionCommand::new);
         return commands;

@@ -1,8 +1,11 @@
 package io.jarnetes.launcher;
 
+import io.jarnetes.launcher.commands.CommandName;
 import io.jarnetes.launcher.directory.DataDirectory;
-import io.jarnetes.text.Shell;
+import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.os.UserShell;
 import java.nio.file.Path;
+import java.util.Locale;
 
 /** What {@code up} prints when everything is ready: what to do next, from any folder. */
 final class ReadyText {
@@ -17,29 +20,36 @@ final class ReadyText {
      * @param console a whole line, or nothing
      * @param highlighted whether to print the commands in bold
      */
-    static String of(Path dir, String console, boolean highlighted) {
+    static String of(
+            Path dir, String console, boolean highlighted, ShellSyntax syntax, CommandName name) {
         String text =
                 """
                 In another shell:
 
-                  <. %s>
+                  <%s>
                   <kubectl get nodes>
                   <etcdctl get /registry --prefix --keys-only>
 
                 Ctrl-C stops everything; the next start brings it back as it was.
                 %sLogs:        %s
-                Start over:  stop, then rm -r %s
+                Start over:  stop, then %s
                 """;
         return text.replace("<", highlighted ? BOLD : "")
                 .replace(">", highlighted ? PLAIN : "")
                 .formatted(
-                        quoted(DataDirectory.envFile(dir)),
+                        setVariables(dir, syntax, name),
                         console,
-                        quoted(DataDirectory.logs(dir)),
-                        quoted(dir));
+                        syntax.quoted(DataDirectory.logs(dir)),
+                        syntax.remove(dir));
     }
 
-    private static String quoted(Path path) {
-        return Shell.quoted(path.toString());
+    private static String setVariables(Path dir, ShellSyntax syntax, CommandName name) {
+        if (syntax.shell() == UserShell.SH) {
+            return ". " + syntax.quoted(DataDirectory.envFile(dir));
+        }
+        String shell = syntax.shell().name().toLowerCase(Locale.ROOT);
+        return syntax.evaluate(
+                "%s env --shell %s --data-dir %s"
+                        .formatted(name.fromAnyFolder(syntax), shell, syntax.quoted(dir)));
     }
 }

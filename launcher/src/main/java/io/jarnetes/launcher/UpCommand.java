@@ -16,6 +16,7 @@ import io.jarnetes.launcher.docker.DockerWorkers;
 import io.jarnetes.launcher.network.BindAddress;
 import io.jarnetes.launcher.network.Hosts;
 import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.Terminal;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.workers.WorkerFlags;
@@ -199,7 +200,11 @@ final class UpCommand extends OwnCommand {
                                             options.dataDir(), Terminal.isInteractive(invocation));
                     out.print(
                             ReadyText.of(
-                                    options.dataDir(), address, Terminal.highlights(invocation)));
+                                    options.dataDir(),
+                                    address,
+                                    Terminal.highlights(invocation),
+                                    ShellSyntax.current(),
+                                    CommandName.of(invocation.env())));
                     out.print(DockerWorkers.readyText(options));
                 }
                 out.flush();

@@ -2,6 +2,9 @@ package io.jarnetes.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.launcher.commands.CommandName;
+import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.os.UserShell;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -59,16 +62,32 @@ class StartLogTest {
                         """);
     }
 
+    private static String ready(String dir, boolean bold, UserShell shell) {
+        return ReadyText.of(Path.of(dir), "", bold, new ShellSyntax(shell), new CommandName("j"));
+    }
+
+    @Test
+    void theNextStepsAreInTheUsersShell() {
+        assertThat(ready("/a b", false, UserShell.POWERSHELL))
+                .contains(
+                        "  j env --shell powershell --data-dir '/a b' | Invoke-Expression\n",
+                        "then Remove-Item -Recurse -LiteralPath '/a b'\n");
+        assertThat(ready("/a b", false, UserShell.CMD))
+                .contains("  j env --shell cmd --data-dir \"/a b\" > ", "then rmdir /s \"/a b\"\n");
+        assertThat(ready("/a b", false, UserShell.FISH))
+                .contains("  j env --shell fish --data-dir '/a b' | source\n");
+    }
+
     @Test
     void theNextStepsWorkFromAnyFolder() {
-        assertThat(ReadyText.of(Path.of("/my data"), "", false))
+        assertThat(ready("/my data", false, UserShell.SH))
                 .contains(
                         "\n  . '/my data/jarnetes.env'\n",
                         "\n  kubectl get nodes\n",
                         "Logs:        '/my data/logs'\n",
                         "rm -r '/my data'\n")
                 .doesNotContain("\u001b", "<", ">");
-        assertThat(ReadyText.of(Path.of("/d"), "", true))
+        assertThat(ready("/d", true, UserShell.SH))
                 .contains("\n  \u001b[1m. /d/jarnetes.env\u001b[0m\n");
     }
 }

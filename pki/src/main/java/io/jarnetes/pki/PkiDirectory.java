@@ -1,6 +1,7 @@
 package io.jarnetes.pki;
 
 import io.jarnetes.text.pem.Pem;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -376,7 +377,8 @@ public final class PkiDirectory {
             files.filter(file -> file.toString().endsWith(".crt"))
                     .sorted()
                     .forEach(file -> {
-                        String name = dir.relativize(file).toString();
+                        String name =
+                                dir.relativize(file).toString().replace(File.separatorChar, '/');
                         entries.add(
                                 new Entry(
                                         name.substring(0, name.length() - ".crt".length()),

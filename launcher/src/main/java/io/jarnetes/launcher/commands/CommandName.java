@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.commands;
 
-import io.jarnetes.text.Shell;
+import io.jarnetes.launcher.text.ShellSyntax;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -18,6 +19,7 @@ public record CommandName(String text) {
     public static final String VARIABLE = "JARNETES_COMMAND";
 
     private static final String USUAL = "jarnetes";
+    private static final String JAVA = "java -jar ";
 
     /**
      * The places in a text where a command begins: in backticks, after "Usage: ", or indented in a
@@ -46,7 +48,18 @@ public record CommandName(String text) {
         if (env.containsKey(VARIABLE) || !program.endsWith(".jar")) {
             return of(env);
         }
-        return new CommandName("java -jar " + Shell.quoted(program));
+        // Finding the shell takes longer than a call of etcdctl can spare.
+        boolean plain = program.matches("[\\w./-]+");
+        return new CommandName(JAVA + (plain ? program : ShellSyntax.current().quoted(program)));
+    }
+
+    /** The name for a shell in another folder, where the jar's relative path would be wrong. */
+    public String fromAnyFolder(ShellSyntax syntax) {
+        return text.startsWith(JAVA)
+                ? JAVA
+                        + syntax.quoted(
+                                Path.of(System.getProperty("java.class.path")).toAbsolutePath())
+                : text;
     }
 
     /** Puts this name into every command that a message or help text shows. */

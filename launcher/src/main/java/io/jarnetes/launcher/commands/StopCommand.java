@@ -64,8 +64,11 @@ public final class StopCommand extends OwnCommand {
             ProgressTimeout timeout = new ProgressTimeout(STOP_LIMIT);
             if (!released(dir, timeout)) {
                 throw new UserException(
-                        "time ran out: process %d still runs after %d s; `kill -9 %d` ends it, and no data is lost"
-                                .formatted(pid, timeout.waited().toSeconds(), pid));
+                        "time ran out: process %d still runs after %d s; `%s` ends it, and no data is lost"
+                                .formatted(
+                                        pid,
+                                        timeout.waited().toSeconds(),
+                                        Platform.current().killCommand(pid)));
             }
         }
         invocation.out().println("stopped the control plane on " + dir);

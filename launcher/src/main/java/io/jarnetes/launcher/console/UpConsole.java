@@ -18,6 +18,7 @@ import io.jarnetes.launcher.faults.FaultPort;
 import io.jarnetes.launcher.faults.MemberFaults;
 import io.jarnetes.launcher.registry.UpFeatures;
 import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.text.Shell;
 import java.io.IOException;
@@ -122,10 +123,10 @@ public final class UpConsole {
         if (console == null) {
             return "";
         }
-        String file = Shell.quoted(dir.resolve(ADDRESS_FILE).toString());
+        String print = ShellSyntax.current().print(dir.resolve(ADDRESS_FILE));
         String hint =
-                "http://127.0.0.1:%d; open the address with its token: cat %s"
-                        .formatted(console.port(), file);
+                "http://127.0.0.1:%d; open the address with its token: %s"
+                        .formatted(console.port(), print);
         return "Console:     " + (terminal ? console.address() : hint) + "\n";
     }
 

@@ -3,10 +3,10 @@ package io.jarnetes.launcher.directory;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.components.ComponentRules;
 import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.workers.WorkerFiles;
 import io.jarnetes.launcher.workers.WorkerRules;
-import io.jarnetes.text.Shell;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -256,7 +256,7 @@ public final class DataDirectory implements AutoCloseable {
     /** The error message of a command that needs a running control plane. */
     public static String nothingRuns(Path dir) {
         return "no control plane is ready on %s; start one with `jarnetes up --data-dir %s`"
-                .formatted(dir, Shell.quoted(dir.toString()));
+                .formatted(dir, ShellSyntax.current().quoted(dir));
     }
 
     public Path path() {

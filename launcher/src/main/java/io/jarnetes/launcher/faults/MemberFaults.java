@@ -12,8 +12,8 @@ import io.jarnetes.launcher.components.Components;
 import io.jarnetes.launcher.components.EtcdMembers;
 import io.jarnetes.launcher.directory.FaultFile;
 import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.text.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -78,7 +78,7 @@ public final class MemberFaults implements Probe {
     public String command(MemberAction action, String member) {
         String words = (action.word() + " " + member).strip();
         return "%s member %s %s"
-                .formatted(program, words, Shell.line(OwnFlags.naming(dir)))
+                .formatted(program, words, ShellSyntax.current().line(OwnFlags.naming(dir)))
                 .strip();
     }
 

@@ -32,7 +32,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The training run for the start-up cache of {@code up} and the kube programs. It also runs
  * etcdctl, because the container image has room for only one cache, which all programs use there.
- * Its argument is a new data directory.
+ * Its argument is a new data directory. With a second argument it ends by itself when it is done,
+ * or earlier if its standard input ends.
  */
 final class UpRehearsal {
 
@@ -56,8 +57,30 @@ final class UpRehearsal {
 
     public static void main(String[] args) {
         Path dir = Path.of(args[0]).toAbsolutePath();
-        Thread.ofPlatform().daemon().name("rehearsal").start(() -> rehearse(dir));
-        Launcher.main(new String[] {"up", "--data-dir", args[0], "--ephemeral-ports"});
+        boolean endsByItself = args.length > 1;
+        Thread.ofPlatform()
+                .daemon()
+                .name("rehearsal")
+                .start(() -> {
+                    rehearse(dir);
+                    if (endsByItself) {
+                        Runtime.getRuntime().halt(0);
+                    }
+                });
+        if (endsByItself) {
+            Thread.ofPlatform().daemon().name("input").start(UpRehearsal::endWithInput);
+        }
+        Launcher.exitAfter(List.of("up", "--data-dir", args[0], "--ephemeral-ports"));
+    }
+
+    /** The system closes the input however its other end has died. */
+    private static void endWithInput() {
+        try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            // A broken pipe says the same.
+        }
+        Runtime.getRuntime().halt(1);
     }
 
     private static void rehearse(Path dir) {

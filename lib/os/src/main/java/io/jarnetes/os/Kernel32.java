@@ -18,8 +18,12 @@ import java.util.stream.IntStream;
 /** The few functions of 64-bit Windows that Java does not offer. */
 final class Kernel32 {
 
+    static final int STD_OUTPUT_HANDLE = -11;
+    static final int STD_ERROR_HANDLE = -12;
+
     private static final int STD_INPUT_HANDLE = -10;
-    private static final int STD_OUTPUT_HANDLE = -11;
+    private static final int CURRENT_PROCESS = -1;
+    private static final int IDLE_PRIORITY_CLASS = 0x40;
     private static final int ENABLE_ECHO_INPUT = 4;
 
     /** CONSOLE_SCREEN_BUFFER_INFO has eleven shorts; these are the window's edges. */
@@ -66,6 +70,16 @@ final class Kernel32 {
 
     private static MemorySegment at(long address) {
         return MemorySegment.ofAddress(address).reinterpret(Integer.MAX_VALUE);
+    }
+
+    static boolean isConsole(int standard) {
+        try (Arena arena = Arena.ofConfined()) {
+            return console("GetConsoleMode", standard, arena.allocate(JAVA_INT).address());
+        }
+    }
+
+    static void lowerPriority() {
+        call("kernel32", "SetPriorityClass", CURRENT_PROCESS, IDLE_PRIORITY_CLASS);
     }
 
     static OptionalInt columns() {

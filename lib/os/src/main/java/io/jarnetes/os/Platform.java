@@ -59,6 +59,24 @@ public sealed interface Platform permits Unix, Windows {
     /** The program's arguments as they were typed, where Java's launcher has changed them. */
     List<String> arguments(List<String> given);
 
+    /**
+     * Makes this process end its lines with LF, and write UTF-8 into pipes and files, as Go's
+     * programs do everywhere. Call it before anything is printed.
+     */
+    void useUnixText();
+
+    /** The shell from which this process was started, or else the system's usual one. */
+    UserShell shell();
+
+    /** The shell whose scripts this system runs like programs. */
+    UserShell scriptShell();
+
+    /** The command with which a user kills a process. */
+    String killCommand(long pid);
+
+    /** Makes a command run only on idle processors. This process may lose its priority too. */
+    List<String> withLowPriority(List<String> command);
+
     /** The width of the terminal on standard output; empty for a pipe or a file. */
     OptionalInt terminalColumns();
 

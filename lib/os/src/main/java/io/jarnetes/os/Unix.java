@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What Linux and macOS have in common. */
 abstract sealed class Unix implements Platform permits Linux, MacOs {
@@ -49,6 +50,30 @@ abstract sealed class Unix implements Platform permits Linux, MacOs {
     @Override
     public List<String> arguments(List<String> given) {
         return given;
+    }
+
+    @Override
+    public void useUnixText() {}
+
+    /** {@code $SHELL} would be wrong for the sh scripts of somebody who logs in with fish. */
+    @Override
+    public UserShell shell() {
+        return UserShell.ofCallers(1).stream().findFirst().orElse(UserShell.SH);
+    }
+
+    @Override
+    public UserShell scriptShell() {
+        return UserShell.SH;
+    }
+
+    @Override
+    public String killCommand(long pid) {
+        return "kill -9 " + pid;
+    }
+
+    @Override
+    public List<String> withLowPriority(List<String> command) {
+        return Stream.concat(Stream.of("nice", "-n", "19"), command.stream()).toList();
     }
 
     @Override

@@ -1,7 +1,10 @@
 package io.jarnetes.os;
 
 import java.io.IOException;
+import java.io.PrintStream;
+import java.lang.reflect.Field;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -24,6 +27,11 @@ final class Windows implements Platform {
 
     private static final long RENAME_PAUSE_NANOS = 20_000_000;
     private static final long STOP_POLL_NANOS = 200_000_000;
+
+    /**
+     * A shell, our launcher's cmd, and the java.exe that some installers put before the real one.
+     */
+    private static final int CALLERS = 3;
 
     @Override
     public String name() {
@@ -112,6 +120,57 @@ final class Windows implements Platform {
             }
         }
         return given;
+    }
+
+    @Override
+    public void useUnixText() {
+        System.setProperty("line.separator", "\n");
+        try {
+            // The JDK has read the property already. The jar's manifest opens this field.
+            Field separator = System.class.getDeclaredField("lineSeparator");
+            if (separator.trySetAccessible()) {
+                separator.set(null, "\n");
+            }
+        } catch (ReflectiveOperationException e) {
+            // A later Java may keep it elsewhere; lines then end as is usual on Windows.
+        }
+        if (!Kernel32.isConsole(Kernel32.STD_OUTPUT_HANDLE)) {
+            System.setOut(new PrintStream(System.out, true, StandardCharsets.UTF_8));
+        }
+        if (!Kernel32.isConsole(Kernel32.STD_ERROR_HANDLE)) {
+            System.setErr(new PrintStream(System.err, true, StandardCharsets.UTF_8));
+        }
+    }
+
+    @Override
+    public UserShell shell() {
+        return typedIn(UserShell.ofCallers(CALLERS));
+    }
+
+    /** cmd also runs our launchers for other shells, so it counts only if there is no other. */
+    static UserShell typedIn(List<UserShell> callers) {
+        return callers.stream()
+                .filter(shell -> shell != UserShell.CMD)
+                .findFirst()
+                .orElse(callers.isEmpty() ? UserShell.POWERSHELL : UserShell.CMD);
+    }
+
+    @Override
+    public UserShell scriptShell() {
+        return UserShell.CMD;
+    }
+
+    /** Git's bash would take {@code /f} for a path. */
+    @Override
+    public String killCommand(long pid) {
+        return "taskkill -f -pid " + pid;
+    }
+
+    /** Children inherit the class of priority. */
+    @Override
+    public List<String> withLowPriority(List<String> command) {
+        Kernel32.lowerPriority();
+        return command;
     }
 
     @Override
