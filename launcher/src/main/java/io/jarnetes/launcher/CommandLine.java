@@ -45,6 +45,13 @@ record CommandLine(String program, List<String> args) {
         return first.startsWith("-") ? new CommandLine("up", words) : new CommandLine(first, rest);
     }
 
+    /** Only these are worth a training; a command that ends at once leaves no process behind. */
+    boolean startsServer() {
+        return program.matches("up|etcd|node|kube-.*")
+                && args.stream()
+                        .noneMatch(word -> word.matches("--?(h|help|version|print-commands)"));
+    }
+
     /**
      * Finds the program, without running it.
      *

@@ -51,7 +51,9 @@ public final class Launcher {
         if (Boolean.getBoolean(Installation.PROPERTY)) {
             Installation installation = Installation.current();
             env = installation.named(env);
-            Training.startIfNeeded(installation);
+            if (CommandLine.of(words).startsServer()) {
+                Training.startIfNeeded(installation);
+            }
         }
         int status = run(words, env, stop);
         System.out.flush();

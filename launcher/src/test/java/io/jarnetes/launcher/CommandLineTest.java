@@ -30,6 +30,14 @@ class CommandLineTest {
     }
 
     @Test
+    void onlyServersAreWorthATraining() {
+        assertThat(List.of(line("--nodes=1"), line("etcd"), line("kube-scheduler")))
+                .allMatch(CommandLine::startsServer);
+        assertThat(List.of(line("etcdctl"), line("etcd", "--version"), line("help", "up")))
+                .noneMatch(CommandLine::startsServer);
+    }
+
+    @Test
     void everyKindOfHelpIsPrinted() throws Exception {
         for (String word : List.of("-h", "-help", "--help", "help")) {
             assertThat(line(word).program()).isEqualTo("help");
@@ -91,6 +99,8 @@ class CommandLineTest {
                 .isEqualTo("java -jar 'my jars/jarnetes.jar'");
         assertThat(CommandName.of(Map.of(), "io.jarnetes.Main up --v 2", args).text())
                 .isEqualTo("jarnetes");
+        assertThat(CommandName.of(Map.of(), "j.jar up ???", List.of("up", "лаб")).text())
+                .isEqualTo("java -jar j.jar");
         assertThat(CommandName.of(Map.of(), "jarnetes.jar", List.of()).text())
                 .isEqualTo("java -jar jarnetes.jar");
     }

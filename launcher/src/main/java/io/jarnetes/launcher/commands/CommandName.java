@@ -41,10 +41,14 @@ public record CommandName(String text) {
      * @param args only the arguments
      */
     public static CommandName of(Map<String, String> env, String java, List<String> args) {
-        String program =
-                args.isEmpty() || !java.endsWith(" " + String.join(" ", args))
-                        ? java
-                        : java.substring(0, java.length() - String.join(" ", args).length() - 1);
+        String typed = " " + String.join(" ", args);
+        String program = java;
+        if (java.endsWith(typed)) {
+            program = java.substring(0, java.length() - typed.length());
+        } else if (!args.isEmpty() && java.contains(".jar ")) {
+            // On Windows, the JVM's copy of the arguments may have lost letters.
+            program = java.substring(0, java.indexOf(".jar ")) + ".jar";
+        }
         if (env.containsKey(VARIABLE) || !program.endsWith(".jar")) {
             return of(env);
         }
