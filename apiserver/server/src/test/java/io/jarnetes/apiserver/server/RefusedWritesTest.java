@@ -122,8 +122,6 @@ class RefusedWritesTest {
     @TestFactory
     Stream<DynamicTest> aRefusedWriteLeavesNothingBehind() {
         return Seeds.of(
-                "refused writes",
-                10,
                 10,
                 seed -> {
                     Random random = new Random(new Random(seed).nextLong());

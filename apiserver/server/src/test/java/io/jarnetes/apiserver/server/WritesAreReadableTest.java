@@ -83,7 +83,7 @@ class WritesAreReadableTest {
 
     @TestFactory
     Stream<DynamicTest> rounds() {
-        return Seeds.block("writes", ROUND, ROUND)
+        return Seeds.block("writes", ROUND, 1000)
                 .boxed()
                 .gather(Gatherers.windowFixed(ROUND))
                 .map(seeds ->

@@ -200,7 +200,8 @@ class ServerSideApplyTest {
 
     @Test
     void kubectlTakesOverFieldsFromClientSideApply() {
-        String last = "{\\\"kind\\\":\\\"ConfigMap\\\",\\\"apiVersion\\\":\\\"v1\\\",\\\"data\\\":{\\\"a\\\":\\\"x\\\"}}";
+        String last =
+                "{\\\"kind\\\":\\\"ConfigMap\\\",\\\"apiVersion\\\":\\\"v1\\\",\\\"data\\\":{\\\"a\\\":\\\"x\\\"}}";
         api.call(
                 "POST",
                 "/api/v1/namespaces/default/configmaps?fieldManager=kubectl-client-side-apply",
