@@ -91,6 +91,9 @@ class RandomRequestsTest {
         assertThat(answerTo(HexFormat.of().parseHex(FRAMES.getFirst())))
                 .asHexString()
                 .isEqualTo("8A026063");
+        assertThat(answerTo(HexFormat.of().parseHex("98820000000003e8")))
+                .asHexString()
+                .isEqualTo("880203E8");
     }
 
     private static byte[] answerTo(byte[] frames) throws IOException {

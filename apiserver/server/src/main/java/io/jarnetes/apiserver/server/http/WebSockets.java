@@ -110,7 +110,8 @@ final class WebSockets {
     /** Answers a client's frame, on the event loop. Data from the client of a watch is ignored. */
     static void receive(Channel channel, WebSocketFrame frame) {
         if (frame instanceof CloseWebSocketFrame close) {
-            channel.writeAndFlush(close.retainedDuplicate());
+            // A copy of the frame would repeat the client's reserved bits.
+            channel.writeAndFlush(new CloseWebSocketFrame(true, 0, close.content().retain()));
             channel.close();
         } else if (frame instanceof PingWebSocketFrame && channel.isWritable()) {
             // Pongs for a client that doesn't read would pile up.
