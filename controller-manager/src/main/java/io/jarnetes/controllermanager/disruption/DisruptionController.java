@@ -17,6 +17,7 @@ import io.jarnetes.kubemodel.objects.workloads.Workload;
 import io.jarnetes.text.GoQuote;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +79,12 @@ public final class DisruptionController {
         }
         List<Pod> all = Pod.all(pods.list(budget.namespace()));
         keyed.read(key, all.size());
-        List<Pod> matched = all.stream().filter(budget.selector()::matches).toList();
+        // The status reports the first failure, which mustn't depend on the informer's order.
+        List<Pod> matched =
+                all.stream()
+                        .filter(budget.selector()::matches)
+                        .sorted(Comparator.comparing(Pod::name))
+                        .toList();
         if (matched.isEmpty()) {
             events.normal(budget, "NoPods", "No matching pods found");
         }
