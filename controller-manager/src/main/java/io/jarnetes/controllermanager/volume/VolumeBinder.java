@@ -102,8 +102,7 @@ public final class VolumeBinder implements Controller {
     }
 
     private void claim(String key) {
-        // A volume may name a claim that doesn't name it. No handler of claims can look it up,
-        // because the handler of volumes takes the two informers' locks in the opposite order.
+        // A volume may name a claim that doesn't name it.
         volumes.byIndex(BY_CLAIM, key).forEach(volume -> volumeLoop.add(volume.name()));
         PersistentVolumeClaim claim = claims.get(key).map(PersistentVolumeClaim::new).orElse(null);
         if (claim == null) {
