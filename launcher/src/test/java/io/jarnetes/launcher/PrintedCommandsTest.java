@@ -48,6 +48,7 @@ class PrintedCommandsTest {
         assertThat(err.toString(UTF_8).lines())
                 .containsExactly(
                         "# only in Jarnetes: kube-apiserver --simulated-nodes",
+                        "# only in Jarnetes: kube-apiserver --missing-addons",
                         "# only in Jarnetes: kube-controller-manager --leader-elect-identity",
                         "# only in Jarnetes: kube-scheduler --leader-elect-identity");
     }

@@ -27,10 +27,11 @@ public final class CommandLines {
     private static final String PLAIN_LOOPBACK = "--permit-plain-loopback";
     private static final String IDENTITY = "--leader-elect-identity";
     private static final String SIMULATED_NODES = "--simulated-nodes";
+    private static final String MISSING_ADDONS = "--missing-addons";
     private static final String ENABLE_PLUGINS = "enable-admission-plugins";
     private static final String DISABLE_PLUGINS = "disable-admission-plugins";
     private static final List<String> OWN_FLAGS =
-            List.of(SIMULATED_NODES, PLAIN_LOOPBACK, IDENTITY);
+            List.of(SIMULATED_NODES, MISSING_ADDONS, PLAIN_LOOPBACK, IDENTITY);
 
     private final UpOptions options;
     private final BindAddress bind;
@@ -204,6 +205,9 @@ public final class CommandLines {
             args.add(SIMULATED_NODES + "=" + String.join(",", nodeNames()));
             args.add("--kubelet-certificate-authority=" + file("ca.crt"));
         }
+        if (!missingAddons().isEmpty()) {
+            args.add(MISSING_ADDONS + "=" + String.join(",", missingAddons()));
+        }
         args.add("--client-ca-file=" + file("ca.crt"));
         if (options.temporary()) {
             // A new JVM's first TLS handshake would delay its first test.
@@ -220,6 +224,16 @@ public final class CommandLines {
         args.add("--storage-media-type=" + options.storageMediaType());
         args.add("--v=" + options.verbosity());
         return extra.over(args);
+    }
+
+    private List<String> missingAddons() {
+        if (options.workers().enabled()) {
+            return workers.missingAddons();
+        }
+        // The API server itself serves the metrics of simulated nodes.
+        return options.nodes() > 0
+                ? List.of("network-policy", "ingress", "load-balancer")
+                : List.of();
     }
 
     private List<String> controllerManager() {

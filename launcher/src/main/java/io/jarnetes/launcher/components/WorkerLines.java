@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.components;
 
+import io.jarnetes.apiserver.server.admission.MissingAddons;
 import io.jarnetes.launcher.WorkerOptions;
 import io.jarnetes.launcher.workers.Worker;
 import io.jarnetes.launcher.workers.WorkerFiles;
@@ -27,6 +28,11 @@ record WorkerLines(WorkerOptions workers, WorkerFiles files, Path pki) {
                 "--requestheader-username-headers=X-Remote-User",
                 "--requestheader-group-headers=X-Remote-Group",
                 "--requestheader-extra-headers-prefix=X-Remote-Extra-");
+    }
+
+    /** The API server warns of objects that need one of these. */
+    List<String> missingAddons() {
+        return MissingAddons.NAMES;
     }
 
     /** The controller manager's arguments, with those for workers if there are any. */

@@ -10,6 +10,7 @@ import io.jarnetes.apiserver.schema.defaults.Defaulting;
 import io.jarnetes.apiserver.server.admission.AdmissionChain;
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Listers;
+import io.jarnetes.apiserver.server.admission.MissingAddons;
 import io.jarnetes.apiserver.server.admission.QuotaLedger;
 import io.jarnetes.apiserver.server.admission.optional.OptionalPlugins;
 import io.jarnetes.apiserver.server.admission.plugins.AdmissionPlugins;
@@ -42,8 +43,14 @@ interface AdmissionModule {
 
     @Provides
     @Singleton
-    static AdmissionChain chain(ApiServerConfig config, AdmissionPlugins plugins) {
-        return plugins.chain(config.admission().enabled(), config.admission().disabled());
+    static AdmissionChain chain(ApiServerConfig config, AdmissionPlugins plugins, Listers listers) {
+        AdmissionChain chain =
+                plugins.chain(config.admission().enabled(), config.admission().disabled());
+        Set<String> missing = config.kubelets().missingAddons();
+        boolean simulated = !config.kubelets().simulatedNodes().isEmpty();
+        return missing.isEmpty()
+                ? chain
+                : chain.then(new MissingAddons(missing, simulated, listers));
     }
 
     @Provides

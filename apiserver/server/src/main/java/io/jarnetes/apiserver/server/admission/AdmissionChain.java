@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.admission;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** The plugins that are on, in upstream's order. Immutable. */
@@ -17,6 +18,11 @@ public final class AdmissionChain {
     /** A chain that lets everything pass unchanged. */
     public static AdmissionChain empty() {
         return new AdmissionChain(List.of());
+    }
+
+    /** The same chain with one more plugin at its end. */
+    public AdmissionChain then(AdmissionPlugin last) {
+        return new AdmissionChain(Stream.concat(plugins.stream(), Stream.of(last)).toList());
     }
 
     /**

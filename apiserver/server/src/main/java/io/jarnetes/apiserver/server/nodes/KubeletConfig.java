@@ -7,7 +7,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The flags {@code --kubelet-*} and {@code --simulated-nodes}.
+ * The flags {@code --kubelet-*}, {@code --simulated-nodes} and {@code --missing-addons}.
  *
  * @param authority of kubelets' certificates; null accepts any certificate, as upstream does
  * @param addressTypes the kinds of a Node's addresses, best first
@@ -21,7 +21,8 @@ public record KubeletConfig(
         List<String> addressTypes,
         int port,
         Duration timeout,
-        Set<String> simulatedNodes) {
+        Set<String> simulatedNodes,
+        Set<String> missingAddons) {
 
     /** Upstream's default. */
     public static final List<String> ADDRESS_TYPES =

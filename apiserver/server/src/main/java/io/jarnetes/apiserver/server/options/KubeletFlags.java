@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.options;
 
+import io.jarnetes.apiserver.server.admission.MissingAddons;
 import io.jarnetes.apiserver.server.nodes.KubeletConfig;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
@@ -17,6 +18,7 @@ final class KubeletFlags {
     private final Flag<Integer> port;
     private final Flag<Duration> timeout;
     private final Flag<List<String>> simulatedNodes;
+    private final Flag<List<String>> missingAddons;
 
     KubeletFlags(Flags flags) {
         certificate = flags.string("kubelet-client-certificate", "", "");
@@ -28,6 +30,7 @@ final class KubeletFlags {
         // Upstream's help says 5 s, but it doesn't use the flag, and dials for 30 s.
         timeout = flags.duration("kubelet-timeout", Duration.ofSeconds(30), "");
         simulatedNodes = flags.strings("simulated-nodes", List.of(), "");
+        missingAddons = flags.strings("missing-addons", List.of(), "");
     }
 
     void check(List<String> errors) {
@@ -41,6 +44,11 @@ final class KubeletFlags {
         if (timeout.get().isNegative()) {
             errors.add("--kubelet-timeout can not be negative value");
         }
+        for (String addon : missingAddons.get()) {
+            if (!MissingAddons.NAMES.contains(addon)) {
+                errors.add("--missing-addons " + addon + " must be one of " + MissingAddons.NAMES);
+            }
+        }
     }
 
     KubeletConfig config() {
@@ -51,6 +59,7 @@ final class KubeletFlags {
                 addressTypes.get(),
                 port.get(),
                 timeout.get(),
-                Set.copyOf(simulatedNodes.get()));
+                Set.copyOf(simulatedNodes.get()),
+                Set.copyOf(missingAddons.get()));
     }
 }

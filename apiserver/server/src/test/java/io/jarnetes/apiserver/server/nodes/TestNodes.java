@@ -21,7 +21,8 @@ public final class TestNodes {
                         KubeletConfig.ADDRESS_TYPES,
                         10250,
                         Duration.ofSeconds(30),
-                        Set.of(simulated));
+                        Set.of(simulated),
+                        Set.of());
         return new NodeRoutes(listers, config, new KubeletTls(config, () -> null));
     }
 }

@@ -1,0 +1,127 @@
+package io.jarnetes.apiserver.server.admission;
+
+import io.jarnetes.kubemodel.Trees;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Warns whoever creates an object that nothing in this cluster acts on. Upstream has no such
+ * plugin, so only {@code --missing-addons} turns it on.
+ *
+ * @param missing some of {@link #NAMES}
+ * @param simulated whether the nodes are simulated, so that no add-on can run in a Pod
+ */
+public record MissingAddons(Set<String> missing, boolean simulated, Listers listers)
+        implements AdmissionPlugin {
+
+    private static final String METRICS = "metrics-server";
+    private static final String POLICY = "network-policy";
+    private static final String INGRESS = "ingress";
+    private static final String BALANCER = "load-balancer";
+
+    /** As {@code up --addons} names them. */
+    public static final List<String> NAMES = List.of(METRICS, POLICY, INGRESS, BALANCER);
+
+    @Override
+    public String name() {
+        return "MissingAddons";
+    }
+
+    @Override
+    public boolean handles(Operation operation) {
+        return operation == Operation.CREATE || operation == Operation.UPDATE;
+    }
+
+    @Override
+    public void validate(AdmissionAttributes write) {
+        if (write.subresource().isEmpty()) {
+            // An update is warned of only if it changes the answer, as a Service's new type does.
+            warning(write, write.object())
+                    .filter(text -> !warning(write, write.oldObject()).equals(Optional.of(text)))
+                    .ifPresent(write.warnings());
+        }
+    }
+
+    private Optional<String> warning(AdmissionAttributes write, @Nullable JsonNode object) {
+        if (object == null) {
+            return Optional.empty();
+        }
+        return switch (write.resource()) {
+            case "services" -> write.group().isEmpty() ? service(object) : Optional.empty();
+            case "networkpolicies" ->
+                    lacks(
+                            write.group().equals("networking.k8s.io"),
+                            POLICY,
+                            "this NetworkPolicy is not enforced");
+            case "ingresses" ->
+                    lacks(
+                            write.group().equals("networking.k8s.io") && !hasOwnIngress(),
+                            INGRESS,
+                            "this Ingress gets no address and no traffic");
+            case "horizontalpodautoscalers" ->
+                    lacks(
+                            write.group().equals("autoscaling") && !hasOwnMetrics(),
+                            METRICS,
+                            "this autoscaler gets no CPU or memory metrics");
+            case "gateways", "httproutes", "grpcroutes" ->
+                    needsWorkers(
+                            write.group().equals("gateway.networking.k8s.io"),
+                            "no controller serves this " + write.kind());
+            case "volumesnapshots" ->
+                    needsWorkers(
+                            write.group().equals("snapshot.storage.k8s.io"),
+                            "no CSI driver takes this snapshot");
+            case "verticalpodautoscalers" ->
+                    needsWorkers(
+                            write.group().equals("autoscaling.k8s.io"),
+                            "no controller acts on this autoscaler");
+            default -> Optional.empty();
+        };
+    }
+
+    private Optional<String> service(JsonNode service) {
+        return switch (Trees.text(service, "spec", "type")) {
+            case "LoadBalancer" ->
+                    lacks(
+                            simulated || Trees.text(service, "spec", "loadBalancerClass").isEmpty(),
+                            BALANCER,
+                            "this Service gets no external address");
+            case "NodePort" -> needsWorkers(true, "nothing listens on this Service's node ports");
+            default -> Optional.empty();
+        };
+    }
+
+    private boolean hasOwnIngress() {
+        return !simulated && !listers.list("networking.k8s.io", "ingressclasses", "").isEmpty();
+    }
+
+    private boolean hasOwnMetrics() {
+        return listers.get("apiregistration.k8s.io", "apiservices", "", "v1beta1.metrics.k8s.io")
+                .isPresent();
+    }
+
+    private Optional<String> lacks(boolean applies, String addon, String effect) {
+        if (!applies || !missing.contains(addon)) {
+            return Optional.empty();
+        }
+        String cure =
+                simulated
+                        ? "%s: the nodes are simulated. Use real workers: jarnetes up --workers 2"
+                                + " --addons=%s"
+                        : "%s, unless you have installed something for it: start the workers with"
+                                + " --addons=%s";
+        return Optional.of(cure.formatted(effect, addon));
+    }
+
+    private Optional<String> needsWorkers(boolean applies, String effect) {
+        return applies && simulated
+                ? Optional.of(
+                        effect
+                                + ": the nodes are simulated. Use real workers: jarnetes up"
+                                + " --workers 2")
+                : Optional.empty();
+    }
+}
