@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterReader implements StoreReader {
     private static final int PAGE_KEYS = 20_000;
+    private static final int PAGE_VALUES = 200;
 
     /** After this long, another member is preferred to a silent one. */
     private static final Duration PATIENCE = Duration.ofMillis(1500);
@@ -131,13 +133,35 @@ public final class ClusterReader implements StoreReader {
                         .setRangeEnd(keys.endBytes())
                         .setKeysOnly(true)
                         .setLimit(PAGE_KEYS);
+        return pages(
+                request,
+                pair -> {
+                    taker.accept(pair);
+                    return true;
+                });
+    }
+
+    @Override
+    public void values(String prefix, String from, long revision, Predicate<Pair> taker) {
+        KeyRange keys = KeyRange.prefix(prefix);
+        pages(
+                PolledMember.range(from.compareTo(keys.key()) > 0 ? from : keys.key(), revision)
+                        .setRangeEnd(keys.endBytes())
+                        .setLimit(PAGE_VALUES),
+                taker);
+    }
+
+    private long pages(RangeRequest.Builder request, Predicate<Pair> taker) {
         while (true) {
             RangeResponse page = range(request);
-            page.getKvsList().forEach(kv -> taker.accept(PolledMember.pair(kv, false)));
+            boolean wanted =
+                    page.getKvsList().stream()
+                            .allMatch(kv ->
+                                    taker.test(PolledMember.pair(kv, !request.getKeysOnly())));
             if (request.getRevision() == 0) {
                 request.setRevision(page.getHeader().getRevision());
             }
-            if (!page.getMore()) {
+            if (!wanted || !page.getMore()) {
                 return request.getRevision();
             }
             request.setKey(page.getKvsList().getLast().getKey().concat(Bytes.raw("\0")));

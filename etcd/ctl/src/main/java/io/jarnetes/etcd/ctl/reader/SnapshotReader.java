@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,14 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotReader implements StoreReader {
     private static final Options OPENING =
             Options.DEFAULTS.withReadOnly(true).withLockTimeout(Duration.ofSeconds(1));
+
+    private static final int PAGE_VALUES = 16;
+
+    /** Applies what the file lacks. The changes stay in memory. */
+    @FunctionalInterface
+    public interface Replay {
+        void applyTo(Backend backend, Mvcc store, Lessor lessor);
+    }
 
     private final Backend backend;
     private final Lessor lessor;
@@ -46,16 +55,31 @@ public final class SnapshotReader implements StoreReader {
      * @throws ReadException if the file is damaged, in use, or not etcd's
      */
     public static SnapshotReader open(Path file) {
-        Backend backend = null;
         try {
-            backend = Backend.open(Disk.real(), file, OPENING, BackendOptions.defaults());
-            return new SnapshotReader(backend);
+            return open(file, (_, _, _) -> {});
         } catch (DiskException | IllegalStateException e) {
-            if (backend != null) {
-                backend.close();
-            }
             throw new ReadException(e.getMessage());
         }
+    }
+
+    /**
+     * @throws DiskException if the file is damaged, in use, or not etcd's
+     */
+    public static SnapshotReader open(Path file, Replay replay) {
+        Backend backend = database(file);
+        try {
+            SnapshotReader reader = new SnapshotReader(backend);
+            replay.applyTo(backend, reader.store, reader.lessor);
+            return reader;
+        } catch (RuntimeException e) {
+            backend.close();
+            throw e;
+        }
+    }
+
+    /** Opens the file without reading its keys. */
+    public static Backend database(Path file) {
+        return Backend.open(Disk.real(), file, OPENING, BackendOptions.defaults());
     }
 
     /** The lock keeps the file mapped while it is read. */
@@ -84,11 +108,29 @@ public final class SnapshotReader implements StoreReader {
 
     @Override
     public long keys(String prefix, long revision, Consumer<Pair> taker) {
-        KeyRange range =
-                prefix.isEmpty() ? KeyRange.all() : KeyRange.prefix(prefix.getBytes(ISO_8859_1));
+        KeyRange range = range(prefix);
         read(() -> store.range(range, new RangeOptions(0, revision, false, true)).kvs())
                 .forEach(kv -> taker.accept(pair(kv).withoutValue()));
         return revision == 0 ? store.revision() : revision;
+    }
+
+    @Override
+    public void values(String prefix, String from, long revision, Predicate<Pair> taker) {
+        byte[] end = range(prefix).end();
+        RangeOptions options = new RangeOptions(PAGE_VALUES, revision, false, false).withoutTotal();
+        String next = from.compareTo(prefix) > 0 ? from : prefix;
+        while (true) {
+            KeyRange rest = new KeyRange(next.getBytes(ISO_8859_1), end);
+            List<KeyValue> page = read(() -> store.range(rest, options).kvs());
+            if (!page.stream().allMatch(kv -> taker.test(pair(kv))) || page.size() < PAGE_VALUES) {
+                return;
+            }
+            next = pair(page.getLast()).key() + '\0';
+        }
+    }
+
+    private static KeyRange range(String prefix) {
+        return prefix.isEmpty() ? KeyRange.all() : KeyRange.prefix(prefix.getBytes(ISO_8859_1));
     }
 
     @Override

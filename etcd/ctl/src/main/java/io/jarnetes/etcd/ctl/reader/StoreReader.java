@@ -3,6 +3,7 @@ package io.jarnetes.etcd.ctl.reader;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,14 @@ public interface StoreReader extends AutoCloseable {
      * @return the revision at which they were read
      */
     long keys(String prefix, long revision, Consumer<Pair> taker);
+
+    /**
+     * Passes on the keys with this prefix, in order and with their values, until {@code taker}
+     * returns false. Only a few values are in memory at a time.
+     *
+     * @param from the first key of interest; empty for all
+     */
+    void values(String prefix, String from, long revision, Predicate<Pair> taker);
 
     Changes changes(long from);
 

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 public final class CorruptFileException extends DiskException {
     private static final long serialVersionUID = 1L;
 
+    private final String found;
+
     /**
      * @param offset the byte in the file at which the damage was seen
      * @param found what was found and, if helpful, what was expected
@@ -13,5 +15,11 @@ public final class CorruptFileException extends DiskException {
      */
     public CorruptFileException(Path path, long offset, String found, String advice) {
         super(path, "corrupt at offset " + offset + ": " + found + "; " + advice);
+        this.found = found;
+    }
+
+    /** What was found, without the advice, which is meant for the operator of a member. */
+    public String found() {
+        return found;
     }
 }

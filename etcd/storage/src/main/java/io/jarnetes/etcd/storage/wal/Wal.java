@@ -137,6 +137,12 @@ public final class Wal implements AutoCloseable {
         return reading(disk, directory, snapshot.index(), snapshot).contents();
     }
 
+    /** The same for all that follows an entry, at which there need not be a snapshot. */
+    public static WalContents readAfter(Disk disk, Path directory, long index) {
+        WalSnapshot from = new WalSnapshot(index, WalReader.ANY_TERM, null);
+        return reading(disk, directory, index, from).contents();
+    }
+
     private static WalReader reading(
             Disk disk, Path directory, long firstIndex, WalSnapshot snapshot) {
         List<DiskFile> files = new ArrayList<>();

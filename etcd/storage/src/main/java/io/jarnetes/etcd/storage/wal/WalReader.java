@@ -18,6 +18,9 @@ final class WalReader {
      */
     private static final long LEAST_MEMBER_ID = 1L << 40;
 
+    /** Stands for the term of a start that needs no record of a snapshot. */
+    static final long ANY_TERM = -1;
+
     private final List<DiskFile> files;
     private final WalSnapshot from;
     private final Crc32cChain crc = new Crc32cChain();
@@ -41,6 +44,7 @@ final class WalReader {
     WalReader(List<DiskFile> files, WalSnapshot from) {
         this.files = files;
         this.from = from;
+        this.found = from.term() == ANY_TERM;
     }
 
     /** Reads to the end, or to an unfinished write. */
@@ -158,7 +162,7 @@ final class WalReader {
 
     private void snapshot(WalSnapshot snapshot) {
         snapshots.add(snapshot);
-        if (snapshot.index() == from.index()) {
+        if (snapshot.index() == from.index() && from.term() != ANY_TERM) {
             if (snapshot.term() != from.term()) {
                 throw new Proto.MalformedException(
                         "the snapshot at "

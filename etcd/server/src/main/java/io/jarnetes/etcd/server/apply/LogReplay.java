@@ -1,0 +1,110 @@
+package io.jarnetes.etcd.server.apply;
+
+import io.jarnetes.base.log.Log;
+import io.jarnetes.etcd.raft.message.ConfChange;
+import io.jarnetes.etcd.raft.message.ConfState;
+import io.jarnetes.etcd.raft.message.Entry;
+import io.jarnetes.etcd.raft.message.EntryType;
+import io.jarnetes.etcd.storage.alarm.AlarmStore;
+import io.jarnetes.etcd.storage.auth.AuthStore;
+import io.jarnetes.etcd.storage.auth.TokenProviders;
+import io.jarnetes.etcd.storage.backend.Backend;
+import io.jarnetes.etcd.storage.disk.Disk;
+import io.jarnetes.etcd.storage.disk.DiskException;
+import io.jarnetes.etcd.storage.lease.Lessor;
+import io.jarnetes.etcd.storage.membership.Member;
+import io.jarnetes.etcd.storage.membership.RaftCluster;
+import io.jarnetes.etcd.storage.membership.VersionNumbers;
+import io.jarnetes.etcd.storage.mvcc.Mvcc;
+import io.jarnetes.etcd.storage.wal.Wal;
+import io.jarnetes.etcd.storage.wal.WalContents;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The committed entries that a stopped member's database lacks, for tools that read its keys.
+ *
+ * @param lastIndex the last committed entry, which may be in the database already
+ */
+public record LogReplay(List<Entry> entries, long lastIndex) {
+
+    /**
+     * Reads the log without changing it.
+     *
+     * @throws DiskException if it is damaged, or doesn't continue the database
+     */
+    public static LogReplay read(Path walDirectory, Backend database) {
+        long applied = database.consistentIndex();
+        WalContents log = Wal.readAfter(Disk.real(), walDirectory, applied);
+        long commit = log.hardState().commit();
+        if (commit > applied + log.entries().size()) {
+            throw new DiskException(
+                    walDirectory,
+                    "the entries between the database and " + commit + " are missing");
+        }
+        // The commit index reaches the disk late. A sole voter is its own majority, so all that it
+        // has logged is committed, and its clients may have been told so.
+        boolean alone =
+                cluster(database).votingMembers().size() == 1
+                        && log.entries().stream().allMatch(e -> e.type() == EntryType.NORMAL);
+        List<Entry> committed =
+                log.entries().stream().filter(entry -> alone || entry.index() <= commit).toList();
+        return new LogReplay(committed, applied + committed.size());
+    }
+
+    private static RaftCluster cluster(Backend database) {
+        return RaftCluster.open(database, 0, 0, Integer.MAX_VALUE);
+    }
+
+    /** Applies the entries as the member would have, except for changes of the membership. */
+    public void applyTo(Backend database, Mvcc mvcc, Lessor lessor) {
+        if (entries.isEmpty()) {
+            return;
+        }
+        RaftCluster cluster = cluster(database);
+        AuthStore auth =
+                AuthStore.open(
+                        database,
+                        TokenProviders.parse("", 0, new SecureRandom(), () -> 0, () -> 0),
+                        0);
+        Stores stores =
+                new Stores(database, mvcc, lessor, auth, AlarmStore.open(database), cluster, null);
+        int minor = VersionNumbers.minor(String.valueOf(cluster.version()));
+        ApplyRules rules =
+                minor <= 5 ? ApplyRules.V3_5 : minor == 6 ? ApplyRules.V3_6 : ApplyRules.V3_7;
+        // No quota is needed: a member that exceeds its own says so with an entry, the alarm.
+        Applier applier =
+                new Applier(
+                        stores,
+                        new Quota(stores, -1, rules),
+                        new NoEvents(),
+                        StartMembership.NONE,
+                        rules,
+                        Log.none());
+        entries.stream().filter(entry -> entry.type() == EntryType.NORMAL).forEach(applier::apply);
+    }
+
+    private static final class NoEvents implements ApplyEvents {
+        @Override
+        public ConfState applyConfChange(ConfChange change) {
+            return ConfState.EMPTY;
+        }
+
+        @Override
+        public void done(long requestId, ApplyResult result) {}
+
+        @Override
+        public void outOfSpace(long requestId, ApplyResult result) {}
+
+        @Override
+        public void termBegun() {}
+
+        @Override
+        public void memberChanged(long id, @Nullable Member member) {}
+
+        @Override
+        public void compactionScheduled() {}
+    }
+}

@@ -1,0 +1,174 @@
+package io.jarnetes.launcher.backup;
+
+import io.jarnetes.base.Invocation;
+import io.jarnetes.etcd.ctl.reader.SnapshotReader;
+import io.jarnetes.etcd.storage.disk.CorruptFileException;
+import io.jarnetes.etcd.storage.disk.DiskException;
+import io.jarnetes.etcd.storage.disk.FileLockedException;
+import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.text.Digests;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
+
+/** A snapshot or a member's db file, unpacked if it was packed, and checked. */
+public final class BackupFile implements AutoCloseable {
+    /** The entries of a zip that {@code jarnetes snapshot save} has written. */
+    public static final String DATABASE = "etcd.db";
+
+    public static final String ENCRYPTION = "encryption.yaml";
+
+    private static final int SHA_BYTES = 32;
+    private static final int SECTOR_BYTES = 512;
+
+    private final Path source;
+    private final TemporaryFolder folder;
+    private final Unpacker unpacker;
+    private final Steps steps;
+    private FileKind kind = FileKind.BBOLT;
+    private Path database;
+    private long bytes;
+
+    BackupFile(Path source, TemporaryFolder folder, Steps steps, long limitBytes) {
+        this.source = source;
+        this.folder = folder;
+        this.steps = steps;
+        this.unpacker = new Unpacker(source, folder, steps, limitBytes);
+        this.database = source;
+    }
+
+    /**
+     * @throws UserException if the file is missing, cut, damaged or of another kind
+     */
+    public static BackupFile open(Path file, Invocation invocation) {
+        TemporaryFolder folder = new TemporaryFolder(invocation.env());
+        try (Steps steps = new Steps(invocation)) {
+            BackupFile opened = new BackupFile(file, folder, steps, Unpacker.LIMIT_BYTES);
+            opened.unpack();
+            opened.checkHash();
+            return opened;
+        } catch (RuntimeException e) {
+            folder.close();
+            throw e;
+        }
+    }
+
+    /** The database: the file itself, or a temporary copy. */
+    public Path database() {
+        return database;
+    }
+
+    /** Whether the database ends with its SHA-256, as a snapshot does. */
+    public boolean hashed() {
+        // Pages fill whole sectors, so the remaining bytes can only be the checksum.
+        return bytes % SECTOR_BYTES == SHA_BYTES;
+    }
+
+    /** Unpacks a small entry of a zip into a temporary file; null if there is none. */
+    public @Nullable Path entry(String name) {
+        try {
+            return kind == FileKind.ZIP ? unpacker.entry(name) : null;
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    /** Also checks everything that doesn't need the whole file to be read. */
+    void unpack() {
+        if (Files.exists(source) && !Files.isRegularFile(source)) {
+            throw new UserException(source + " is not a regular file");
+        }
+        try (InputStream in = Files.newInputStream(source)) {
+            kind = FileKind.of(in.readNBytes(FileKind.HEAD_BYTES));
+            database =
+                    switch (kind) {
+                        case BBOLT -> source;
+                        case GZIP -> unpacker.gzip();
+                        case ZIP -> unpacker.zip();
+                        case SQLITE, TAR, EMPTY, FOREIGN ->
+                                throw new UserException(source + " " + kind.refusal);
+                    };
+            bytes = Files.size(database);
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+        if (!hashed() && bytes % SECTOR_BYTES != 0) {
+            throw cut();
+        }
+        try {
+            SnapshotReader.database(database).close();
+        } catch (DiskException e) {
+            throw explain(e);
+        }
+    }
+
+    void checkHash() {
+        if (!hashed()) {
+            return;
+        }
+        steps.begin("Checking " + source);
+        MessageDigest digest = Digests.sha256();
+        byte[] buffer = new byte[Unpacker.BUFFER_BYTES];
+        try (InputStream in = Files.newInputStream(database)) {
+            for (long left = bytes - SHA_BYTES; left > 0; left -= buffer.length) {
+                digest.update(
+                        buffer, 0, in.readNBytes(buffer, 0, (int) Math.min(buffer.length, left)));
+                steps.reached(bytes - left, bytes);
+            }
+            if (!MessageDigest.isEqual(digest.digest(), in.readNBytes(SHA_BYTES))) {
+                throw damaged("its contents don't match the SHA-256 checksum at its end");
+            }
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    /** Says what a failure of etcd's storage means for this file. */
+    UserException explain(RuntimeException failure) {
+        return switch (failure) {
+            case UserException e -> e;
+            case FileLockedException _ ->
+                    new UserException(
+                            source
+                                    + " is in use by a running etcd; stop that, or read it with"
+                                    + " --endpoints");
+            case CorruptFileException e when e.found().endsWith("truncated") -> cut();
+            case CorruptFileException e when e.found().contains("without etcd's buckets") ->
+                    new UserException(source + " is another program's bbolt file, not etcd's");
+            case CorruptFileException e -> damaged(e.found());
+            case DiskException e -> new UserException(String.valueOf(e.getMessage()), e);
+            default -> damaged(Sentence.of(failure));
+        };
+    }
+
+    private UserException unreadable(IOException failure) {
+        return switch (failure) {
+            case EOFException _ -> cut();
+            // A zip's table of contents is at its end.
+            case ZipException e when Sentence.of(e).contains("END header not found") -> cut();
+            case ZipException e -> damaged(Sentence.of(e));
+            default -> new UserException(Sentence.of(failure), failure);
+        };
+    }
+
+    private UserException cut() {
+        return new UserException(
+                source + " is cut short (truncated): its end is missing; copy or save it again");
+    }
+
+    /** The cause may quote the file, so it is kept from controlling the terminal. */
+    private UserException damaged(String cause) {
+        return new UserException(source + " is damaged: " + cause.replaceAll("[^ -~]", "?"));
+    }
+
+    @Override
+    public void close() {
+        folder.close();
+    }
+}
