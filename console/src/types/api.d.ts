@@ -209,6 +209,20 @@ declare namespace Api {
     title: string;
   }
 
+  interface UsageRows {
+    largest: { name: string; keys: number; current: number; history: number }[];
+  }
+  interface Usage {
+    revision: number;
+    parts: Record<"current" | "history" | "overhead" | "free" | "total", number>;
+    types: UsageRows;
+    prefixes: Record<string, string>;
+    namespaces: UsageRows;
+    keys: UsageRows;
+    rewritten: { key: string; writes: number; by: string[] }[];
+    problems: string[];
+  }
+
   /** The answers, by their paths below /api. */
   interface Routes {
     session: { proof: string };
@@ -218,6 +232,7 @@ declare namespace Api {
     "registry/raw": Raw;
     "registry/history": History;
     "registry/diff": Diff;
+    "registry/usage": Commands & { usage: Usage | null; percent: number | null; large: boolean };
     ripple: Ripple;
     "ripple/starts": { writes: Write[] };
     way: Way;

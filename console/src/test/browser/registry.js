@@ -25,6 +25,26 @@ export function registry(workshop) {
     await tab.see(".hex", /^0000 +7b 22/);
   });
 
+  scenario("The first screen shows what fills etcd, and leads to it by keyboard", async () => {
+    await tab.visit("registry");
+    await tab.see(".usage-parts dt", /^Free pages \d/);
+    const key = "heavy/<img src=x onerror=alert(1)>";
+    for (const letter of "abc") await cluster.put(key, letter.repeat(200_000));
+    await tab.see("[aria-label='Largest keys'] a", `${key}600 kB`);
+    const row = await tab.see("[aria-label=Types] a", "heavy/600 kB");
+    const [current, history] = await row
+      .locator(".usage-bar span")
+      .evaluateAll((parts) => parts.map((part) => part.getBoundingClientRect().width));
+    assert.equal(Math.round(Number(history) / Number(current)), 2);
+    await tab.see(".usage code", "registry du");
+    await row.press("Enter");
+    await tab.see(".tree a", "<img src=x");
+    await page.locator("[aria-label=Namespaces] a").last().press("ArrowDown");
+    await page.keyboard.press("Enter");
+    await tab.see("h1", key);
+    await cluster.etcd("kv/deleterange", { key: base64(key) });
+  });
+
   scenario("Registry pages through a large folder, and searches it", async () => {
     await tab.visit("registry");
     await cluster.fill("many/", 150);

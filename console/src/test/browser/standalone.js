@@ -42,6 +42,8 @@ export function standalone(workshop) {
     await guest.see(".code", "for later");
     await guest.click(".facts a");
     await guest.see(".write", "saved");
+    await guest.visit("registry");
+    await guest.see("[aria-label=Types] a", "clusterroles");
     await guest.visit("raft");
     await guest.see(".empty", "A snapshot has no members");
     await stop();

@@ -21,7 +21,7 @@ async function shoot(name, selector) {
 }
 
 try {
-  await shoot("start", ".tree li li");
+  await shoot("start", ".usage-charts");
   await watchDeployment(workshop);
   await tab.click(".tab", "Way through Raft");
   await shoot("way", ".way");

@@ -5,6 +5,7 @@ import io.jarnetes.console.http.Feed;
 import io.jarnetes.console.http.Routes;
 import io.jarnetes.console.registry.HistoryRoute;
 import io.jarnetes.console.registry.TreeRoute;
+import io.jarnetes.console.registry.UsageRoute;
 import io.jarnetes.console.registry.ValueRoutes;
 import io.jarnetes.console.ripple.RippleRoutes;
 import io.jarnetes.console.store.Commands;
@@ -51,6 +52,7 @@ public final class StoreViews implements Feature {
         new TreeRoute(store, mirror, commands).addTo(routes);
         new ValueRoutes(store, source.values(), mirror, commands, config.readOnly()).addTo(routes);
         new HistoryRoute(store, mirror, describer, commands).addTo(routes);
+        new UsageRoute(store, source.values(), mirror, commands).addTo(routes);
         new RippleRoutes(mirror, commands).addTo(routes);
     }
 

@@ -1,6 +1,6 @@
 /**
- * The routes of the view Registry: the tree of keys, and a key's value, history and differences.
- * Only {@code ValueRoutes} sends values, so only it has to mask Secrets.
+ * The routes of the view Registry: the tree of keys, what fills etcd, and a key's value, history
+ * and differences. Only {@code ValueRoutes} sends values, so only it has to mask Secrets.
  */
 @NullMarked
 package io.jarnetes.console.registry;

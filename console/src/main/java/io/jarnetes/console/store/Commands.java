@@ -56,6 +56,12 @@ public record Commands(String program, List<String> registryFlags, List<String> 
         return etcdctl("watch --prefix" + at(from), "", "").toList();
     }
 
+    public List<String> usage() {
+        return program.isEmpty()
+                ? List.of()
+                : List.of(program + " registry du" + words(registryFlags));
+    }
+
     private Stream<String> registry(String verb, String key, String rest) {
         if (program.isEmpty() || !key.startsWith("/registry/") || KeyText.of(key).contains("\\")) {
             return Stream.of();

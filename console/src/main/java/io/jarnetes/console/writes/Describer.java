@@ -21,10 +21,10 @@ public final class Describer {
 
     /** What API servers write for themselves, without managedFields. */
     private static final Pattern SERVERS_OWN =
-            Pattern.compile("compact_rev_key$|/registry/(masterleases|peerserverleases|ranges)/");
+            Pattern.compile("compact_rev_key$|/[^/]+/(masterleases|peerserverleases|ranges)/");
 
     private static final Pattern RENEWED =
-            Pattern.compile("compact_rev_key$|/registry/(masterleases|peerserverleases)/");
+            Pattern.compile("compact_rev_key$|/[^/]+/(masterleases|peerserverleases)/");
 
     private final StoredValues values;
     private final Owners owners;
@@ -98,7 +98,7 @@ public final class Describer {
     }
 
     /** A Lease with a new holder is news, and so is a node whose condition has changed. */
-    private static boolean isHeartbeat(ObjectNode before, ObjectNode after, List<String> changed) {
+    public static boolean isHeartbeat(ObjectNode before, ObjectNode after, List<String> changed) {
         return switch (Ref.text(after, "/kind")) {
             case "Lease" -> List.of("spec.renewTime").containsAll(changed);
             case "Node" ->

@@ -71,6 +71,12 @@ public final class OwnFlags {
         return number(name, initial, new Range(least, most, range), usage);
     }
 
+    /** A flag for a revision of etcd; 0 stands for the newest. */
+    public Flag<Long> revision(String name, String usage) {
+        wanted.put("--" + name, "must be a whole number, 0 or more");
+        return flags.unsigned(name, 0, usage);
+    }
+
     public Flag<Integer> port(String name, int initial, String usage) {
         return number(name, initial, new Range(0, LAST_PORT, portRange()), usage);
     }

@@ -13,9 +13,8 @@ import io.jarnetes.console.TokenFile;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.console.writes.Requests;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
-import io.jarnetes.etcd.ctl.reader.ReadException;
-import io.jarnetes.etcd.ctl.reader.SnapshotReader;
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.backup.Backup;
 import io.jarnetes.launcher.commands.CommandName;
 import io.jarnetes.launcher.commands.OwnCommand;
 import io.jarnetes.launcher.text.Sentence;
@@ -23,7 +22,6 @@ import io.jarnetes.launcher.text.Terminal;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
@@ -36,18 +34,14 @@ public final class ConsoleCommand extends OwnCommand {
             """
             Usage:
               jarnetes console [--endpoints URLS]
-              jarnetes console --snapshot FILE
+              jarnetes console --snapshot BACKUP
 
             Serves a web page that shows etcd's keys, their history and who writes them, and prints
             its address. It finds etcd as `jarnetes registry` does, and runs until Ctrl-C.
             """;
 
     private final RegistrySource source = new RegistrySource(flags);
-    private final Flag<String> snapshot =
-            flags.string(
-                    "snapshot",
-                    "",
-                    "A file of `etcdctl snapshot save` to show instead of a running etcd.");
+    private final Flag<String> snapshot = RegistrySource.snapshotFlag(flags);
     private final Flag<Integer> port =
             flags.port("port", 0, "The page's port on 127.0.0.1; without it, a free one.");
 
@@ -68,15 +62,16 @@ public final class ConsoleCommand extends OwnCommand {
     protected int run(Invocation invocation, List<String> words) {
         flagsOnly(words);
         if (snapshot.changed()) {
-            StoredValues values = source.valuesOfFile();
-            try (SnapshotReader file = open(snapshot.get())) {
+            source.refuseEtcdFlags();
+            try (Backup backup = Backup.open(Path.of(snapshot.get()), invocation)) {
+                StoredValues values = source.valuesOf(backup, invocation.env());
                 ConsoleConfig config = config(invocation);
                 serve(
                         invocation,
                         config,
                         () ->
                                 features(
-                                        Source.snapshot(snapshot.get(), file, values),
+                                        Source.snapshot(snapshot.get(), backup.store(), values),
                                         null,
                                         config));
             }
@@ -148,22 +143,6 @@ public final class ConsoleCommand extends OwnCommand {
                     new KlogLog(invocation.err(), false, 0, "console"));
         } catch (IOException | IllegalArgumentException e) {
             throw new UserException("--token-file: " + Sentence.of(e), e);
-        }
-    }
-
-    private static SnapshotReader open(String file) {
-        if (!Files.isRegularFile(Path.of(file))) {
-            throw new UserException(
-                    "--snapshot %s: there is no such file; `jarnetes etcdctl snapshot save FILE` makes one"
-                            .formatted(file));
-        }
-        try {
-            return SnapshotReader.open(Path.of(file));
-        } catch (ReadException e) {
-            throw new UserException(
-                    "--snapshot needs a snapshot of etcd, or the db file of a stopped member: "
-                            + e.getMessage(),
-                    e);
         }
     }
 }

@@ -4,113 +4,285 @@ import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues.Content;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues.Encoding;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.console.values.KeyText;
+import io.jarnetes.console.values.ObjectChanges;
+import io.jarnetes.console.values.RegistryNames;
+import io.jarnetes.console.values.RegistryNames.Place;
 import io.jarnetes.console.values.Value;
-import io.jarnetes.etcd.ctl.etcdctl.KeyReader;
-import io.jarnetes.etcd.ctl.etcdctl.KeyReader.State;
-import io.jarnetes.etcd.ctl.etcdctl.KeyReader.Written;
+import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.launcher.backup.Revisions;
 import io.jarnetes.launcher.text.Suggestion;
 import io.jarnetes.launcher.text.UserException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Finds the keys that API servers use in etcd, by the names that people use. */
+/**
+ * Finds the keys that API servers use in etcd, by the names that people use, and reads them. Keys
+ * have a char for each byte.
+ */
 final class Registry {
 
-    private static final String DEFINITIONS =
-            RegistryNames.ROOT + "apiextensions.k8s.io/customresourcedefinitions/";
-
-    private final KeyReader etcd;
+    private final StoreReader store;
     private final StoredValues values;
     private final RegistryNames names;
 
-    Registry(KeyReader etcd, StoredValues values) {
-        this.etcd = etcd;
+    private final Set<String> unreadable = new HashSet<>();
+    private String firstProblem = "";
+    private long newest;
+    private long oldest;
+
+    Registry(StoreReader store, StoredValues values, String prefix) {
+        this.store = store;
         this.values = values;
-        this.names = new RegistryNames(this::definitions);
+        this.names = new RegistryNames(prefix, this::definitions);
     }
 
     /** The number of keys of a type; the type is empty for keys that belong to no API. */
     record Count(String type, String prefix, int keys) {}
 
     /**
-     * The writes of a key, oldest first, with the resulting objects; never empty.
+     * A write of a key.
      *
-     * @param objects null for a deletion, and for values that can't be read
+     * @param by its field managers
+     * @param changed the first two names of the fields that it changed
      */
-    record History(String key, List<Written> writes, List<@Nullable ObjectNode> objects) {}
+    record Write(long revision, String event, String by, String changed) {}
+
+    StoreReader store() {
+        return store;
+    }
+
+    StoredValues values() {
+        return values;
+    }
+
+    RegistryNames names() {
+        return names;
+    }
+
+    /** The newest revision when it was first asked for. */
+    long newest() {
+        if (newest == 0) {
+            newest = Revisions.require(store, 0);
+        }
+        return newest;
+    }
+
+    /** The oldest revision that can be read. */
+    long oldest() {
+        if (oldest == 0) {
+            oldest = Math.max(1, store.compacted(0, newest()));
+        }
+        return oldest;
+    }
 
     private List<ObjectNode> definitions() {
         List<ObjectNode> definitions = new ArrayList<>();
-        etcd.each(
-                DEFINITIONS,
-                false,
+        store.values(
+                names.root() + "apiextensions.k8s.io/customresourcedefinitions/",
+                "",
+                0,
                 found -> {
-                    ObjectNode object = read(found).object();
+                    ObjectNode object = object(found);
                     if (object != null) {
-                        definitions.add(object);
+                        // Their schemas are large.
+                        Manifest.remove(object.path("spec"), "versions");
+                        definitions.add(object.retain("spec"));
                     }
+                    return true;
                 });
         return definitions;
     }
 
     /** The key that a word stands for; if there are several candidates, one that exists. */
     String key(String word, String namespace) {
-        List<String> keys = names.keys(word, namespace.isEmpty() ? "default" : namespace);
+        List<String> keys =
+                names.keys(KeyText.parse(word), namespace.isEmpty() ? "default" : namespace);
         return keys.stream()
-                .filter(key -> etcd.get(key, 0).found() != null)
+                .filter(key -> store.get(key, 0) != null)
                 .findFirst()
                 .orElse(keys.getFirst());
     }
 
-    State at(String key, long revision) {
-        return etcd.get(key, revision);
+    /**
+     * Accepts the keys of a type, or below a prefix, in a namespace. A namespace includes itself.
+     *
+     * @param word empty for all types
+     * @param namespace empty for all
+     */
+    Predicate<String> filter(String word, String namespace) {
+        String prefix = word.isEmpty() ? "" : names.prefix(KeyText.parse(word), "");
+        if (!word.isEmpty() && !word.contains("/") && names.type(word).isEmpty()) {
+            // It may be an unknown type, or a mistake.
+            keys(word, "");
+        }
+        return key -> {
+            if (!word.isEmpty() && !isBelow(key, prefix)) {
+                return false;
+            }
+            if (namespace.isEmpty()) {
+                return true;
+            }
+            Place place = names.place(key);
+            return namespace.equals(
+                    place.type().equals("namespaces") ? place.name() : place.namespace());
+        };
     }
 
-    /** The value of a write, decrypted. */
-    Content read(Written written) {
+    private static boolean isBelow(String key, String prefix) {
+        return key.equals(prefix) || key.startsWith(prefix + "/");
+    }
+
+    /**
+     * The value of a write, decrypted.
+     *
+     * @throws UserException if it can't be read
+     */
+    Content read(Pair pair) {
+        byte[] stored = Objects.requireNonNull(pair.value());
         try {
-            return values.read(written.key(), written.value());
+            return values.read(KeyText.decoded(pair.key()), stored);
         } catch (StorageException e) {
             throw new UserException(
                     Value.unreadable(
-                            written.key(), written.value(), String.valueOf(e.getMessage())),
+                            KeyText.of(pair.key()), stored, String.valueOf(e.getMessage())),
                     e);
         }
     }
 
-    /**
-     * The object that a write has stored; null for no write, for a deletion, and for a value that
-     * isn't an object.
-     */
-    @Nullable ObjectNode object(@Nullable Written written) {
-        return written == null || written.deleted() ? null : read(written).object();
+    /** Like {@link #read}, but a failure gives null, and is counted for the {@link #warning}. */
+    @Nullable Content readable(Pair pair) {
+        try {
+            return read(pair);
+        } catch (UserException e) {
+            unreadable(pair.key(), String.valueOf(e.getMessage()));
+            return null;
+        }
+    }
+
+    void unreadable(String key, String problem) {
+        if (unreadable.isEmpty()) {
+            firstProblem = problem;
+        }
+        unreadable.add(key);
+    }
+
+    Optional<String> warning() {
+        return unreadable.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "warning: keys that can't be read: %d; %s"
+                                .formatted(unreadable.size(), firstProblem));
+    }
+
+    /** Null for no write, for a deletion, and for a value that isn't a readable object. */
+    @Nullable ObjectNode object(@Nullable Pair pair) {
+        Content content = pair == null || pair.deleted() ? null : readable(pair);
+        return content == null ? null : content.object();
+    }
+
+    RegistryOutput.Side side(String key, long revision) {
+        Pair pair = store.get(key, revision);
+        ObjectNode object = pair == null ? null : read(pair).object();
+        String text = KeyText.of(key);
+        if (object == null && pair != null) {
+            throw new UserException(
+                    "%s isn't an object at revision %d; `jarnetes registry get %s --rev %d` shows its value"
+                            .formatted(text, revision, text, revision));
+        }
+        return new RegistryOutput.Side(text, revision, object);
     }
 
     /**
-     * @throws UserException if etcd has no revision of the key
+     * The writes of a key, oldest first.
+     *
+     * @throws UserException if etcd has none
      */
-    History history(String key) {
-        List<Written> writes = etcd.history(key);
+    List<Write> history(String key) {
+        List<Write> writes = new ArrayList<>();
+        @Nullable ObjectNode[] last = new ObjectNode[1];
+        store.history(
+                key,
+                pair -> {
+                    ObjectNode before = last[0];
+                    ObjectNode now = object(pair);
+                    String by = "";
+                    String changed = "";
+                    if (writes.isEmpty() && pair.version() > 1) {
+                        changed = "(earlier revisions are compacted)";
+                    } else if (now != null) {
+                        by = String.join(",", ObjectChanges.writers(before, now));
+                        if (before != null) {
+                            changed =
+                                    ObjectChanges.areas(before, now)
+                                            .collect(Collectors.joining(", "));
+                        }
+                    }
+                    writes.add(
+                            new Write(
+                                    pair.revision(),
+                                    ObjectChanges.event(pair.version()),
+                                    by,
+                                    changed));
+                    last[0] = now;
+                });
         if (writes.isEmpty()) {
             throw missing(key, 0);
         }
-        List<@Nullable ObjectNode> objects = new ArrayList<>();
-        writes.forEach(written -> objects.add(object(written)));
-        return new History(key, writes, objects);
+        return writes;
     }
 
-    /** All keys below {@code /registry}, counted by type. */
+    private List<Pair> writes(String key) {
+        List<Pair> writes = new ArrayList<>();
+        store.history(key, pair -> writes.add(pair.withoutValue()));
+        return writes;
+    }
+
+    /** The revision of a key's last deletion; 0 if the history has none. */
+    long lastDeletion(String key) {
+        return writes(key).stream().filter(Pair::deleted).mapToLong(Pair::revision).max().orElse(0);
+    }
+
+    static boolean isTerminating(@Nullable ObjectNode object) {
+        return object != null && object.at("/metadata/deletionTimestamp").isString();
+    }
+
+    /**
+     * The last revision, up to the given one, before the object's deletion began. A namespace's
+     * content is deleted after that, but before the namespace's key.
+     *
+     * @return 0 if it is compacted
+     */
+    long lastIntact(String key, long revision) {
+        while (revision >= oldest()) {
+            Pair pair = store.get(key, revision);
+            if (pair == null || !isTerminating(object(pair))) {
+                return revision;
+            }
+            revision = pair.revision() - 1;
+        }
+        return 0;
+    }
+
+    /** All keys of the API servers, counted by type. */
     List<Count> types() {
         Map<String, Count> counts = new TreeMap<>();
         List<RegistryNames.Type> types = names.types();
-        etcd.each(
-                RegistryNames.ROOT,
-                true,
+        store.keys(
+                names.root(),
+                0,
                 found -> {
                     String key = found.key();
                     RegistryNames.Type type =
@@ -122,7 +294,7 @@ final class Registry {
                             type == null
                                     ? key.substring(0, key.lastIndexOf('/') + 1)
                                     : type.prefix();
-                    Count one = new Count(type == null ? "" : type.name(), prefix, 1);
+                    Count one = new Count(type == null ? "" : type.name(), KeyText.of(prefix), 1);
                     counts.merge(
                             prefix,
                             one,
@@ -137,21 +309,24 @@ final class Registry {
      * @throws UserException if there are none
      */
     List<Listed> keys(String word, String namespace) {
-        String prefix = names.prefix(word, namespace);
+        String prefix = names.prefix(KeyText.parse(word), namespace);
         List<Listed> keys = new ArrayList<>();
-        etcd.each(
+        store.values(
                 prefix,
-                false,
+                "",
+                0,
                 found -> {
-                    if (found.key().equals(prefix) || found.key().startsWith(prefix + "/")) {
+                    if (isBelow(found.key(), prefix)) {
                         keys.add(
                                 new Listed(
-                                        found.key(),
+                                        KeyText.of(found.key()),
                                         found.revision(),
                                         found.version(),
-                                        found.value().length,
-                                        StoredValues.encoding(found.value())));
+                                        found.valueBytes(),
+                                        StoredValues.encoding(
+                                                Objects.requireNonNull(found.value()))));
                     }
+                    return true;
                 });
         if (keys.isEmpty()) {
             List<String> known =
@@ -160,7 +335,7 @@ final class Registry {
             throw new UserException(
                     "no key begins with %s/%s"
                             .formatted(
-                                    prefix,
+                                    KeyText.of(prefix),
                                     close.isEmpty()
                                             ? "; `jarnetes registry ls` shows what there is"
                                             : close));
@@ -177,21 +352,22 @@ final class Registry {
      * @param revision the requested revision; 0 for the present
      */
     UserException missing(String key, long revision) {
-        List<Written> writes = etcd.history(key);
+        List<Pair> writes = writes(key);
+        String text = KeyText.of(key);
         if (!writes.isEmpty()) {
-            Written last = writes.getLast();
+            Pair last = writes.getLast();
             return new UserException(
                     last.deleted() && revision == 0
                             ? "%s was deleted at revision %d; `jarnetes registry get %s --rev %d` shows it as it was"
-                                    .formatted(key, last.revision(), key, last.revision() - 1)
+                                    .formatted(text, last.revision(), text, last.revision() - 1)
                             : "%s wasn't there at revision %d; `jarnetes registry history %s` shows when it was"
-                                    .formatted(key, revision, key));
+                                    .formatted(text, revision, text));
         }
-        String near = near(key);
+        String near = KeyText.of(near(key));
         return new UserException(
                 "there is no key %s%s"
                         .formatted(
-                                key,
+                                text,
                                 near.isEmpty()
                                         ? "; `jarnetes registry ls` shows what there is"
                                         : "; did you mean " + near + "?"));
@@ -211,7 +387,7 @@ final class Registry {
         }
         String name = key.substring(key.lastIndexOf('/') + 1);
         List<String> others = new ArrayList<>();
-        etcd.each(prefix, true, found -> others.add(found.key()));
+        store.keys(prefix, 0, found -> others.add(found.key()));
         return others.stream()
                 .min(Comparator.comparingInt(other -> distance(name, other)))
                 .filter(other -> distance(name, other) <= Math.max(2, name.length() / 2))

@@ -4,10 +4,12 @@ import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues.Content;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues.Encoding;
 import io.jarnetes.base.UnifiedDiff;
+import io.jarnetes.console.usage.Usage;
+import io.jarnetes.console.values.KeyText;
 import io.jarnetes.console.values.ObjectChanges;
 import io.jarnetes.console.values.ObjectChanges.Change;
 import io.jarnetes.console.values.ValueText;
-import io.jarnetes.etcd.ctl.etcdctl.KeyReader.Written;
+import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.launcher.text.Columns;
 import java.io.PrintStream;
@@ -15,15 +17,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Prints the results of {@code jarnetes registry}: as text for people, with objects in YAML, or as
- * YAML or JSON for programs.
+ * YAML or JSON for programs. Nothing that it prints has control characters.
  */
 final class RegistryOutput {
 
@@ -87,57 +90,83 @@ final class RegistryOutput {
         return encoding.encrypted() ? encoding.provider() : encoding.format();
     }
 
-    void history(Registry.History history) {
-        List<ObjectNode> rows = new ArrayList<>();
-        ObjectNode before = null;
-        for (int i = 0; i < history.writes().size(); i++) {
-            Written written = history.writes().get(i);
-            ObjectNode object = history.objects().get(i);
-            ObjectNode row = NODES.objectNode().put("revision", written.revision());
-            row.put("event", ObjectChanges.event(written.version()));
-            List<String> writers =
-                    object == null ? List.of() : ObjectChanges.writers(before, object);
-            row.put("by", i == 0 && written.version() > 1 ? "" : String.join(",", writers));
-            row.put("changed", changed(written, before, object, i == 0));
-            rows.add(row);
-            before = object;
-        }
-        table("writes", List.of("revision", "event", "by", "changed"), rows);
+    void history(List<Registry.Write> writes) {
+        table(
+                "writes",
+                List.of("revision", "event", "by", "changed"),
+                writes.stream().map(RegistryOutput::tree).toList());
     }
 
-    private static String changed(
-            Written written, @Nullable ObjectNode before, @Nullable ObjectNode now, boolean first) {
-        if (first && written.version() > 1) {
-            return "(earlier revisions are compacted)";
+    void usage(Usage usage) {
+        if (!format.equals("text")) {
+            print(tree(usage));
+            return;
         }
-        if (before == null || now == null) {
-            return "";
+        String gap = "";
+        for (List<List<String>> table : UsageText.tables(usage)) {
+            if (table.size() > 1) {
+                out.print(gap);
+                columns(table);
+                gap = "\n";
+            }
         }
-        return ObjectChanges.areas(before, now).collect(Collectors.joining(", "));
     }
 
-    void object(Written written, Content content) {
+    void changes(Comparison.Result result) {
+        if (!format.equals("text")) {
+            print(tree(result));
+        } else if (result.changes().isEmpty()) {
+            out.println("No changes from revision %d to %d.".formatted(result.from(), result.to()));
+        } else {
+            List<List<String>> rows = new ArrayList<>();
+            rows.add(List.of("REVISION", "TIME", "EVENT", "KEY", "DETAIL"));
+            for (Comparison.Change change : result.changes()) {
+                rows.add(
+                        List.of(
+                                change.revision() == 0 ? "-" : String.valueOf(change.revision()),
+                                change.time().isEmpty() ? "-" : change.time(),
+                                change.event(),
+                                change.key(),
+                                change.detail()));
+            }
+            columns(rows);
+        }
+    }
+
+    private static ObjectNode tree(Record result) {
+        return JsonMapper.shared().valueToTree(result);
+    }
+
+    /** Prints one of several documents. */
+    void manifest(ObjectNode object) {
+        if (!format.equals("json")) {
+            out.println("---");
+        }
+        print(object);
+    }
+
+    void object(Pair pair, Content content) {
         ObjectNode object = content.object();
         if (format.equals("text")) {
-            out.println("# " + written.key());
-            out.println("# " + facts(written, content));
+            out.println("# " + KeyText.of(pair.key()));
+            out.println("# " + Printable.line(facts(pair, content)));
         }
         if (object == null) {
-            out.println(new String(content.plain(), StandardCharsets.UTF_8));
+            out.println(Printable.text(new String(content.plain(), StandardCharsets.UTF_8)));
         } else {
             print(shown(object));
         }
     }
 
-    private static String facts(Written written, Content content) {
-        Encoding encoding = StoredValues.encoding(written.value());
+    private static String facts(Pair written, Content content) {
+        Encoding encoding = StoredValues.encoding(Objects.requireNonNull(written.value()));
         return "revision %d, created at %d, version %d%s; %d bytes, %s%s"
                 .formatted(
                         written.revision(),
                         written.created(),
                         written.version(),
                         written.lease() == 0 ? "" : ", lease " + Long.toHexString(written.lease()),
-                        written.value().length,
+                        written.valueBytes(),
                         content.format(),
                         encoding.encrypted()
                                 ? ", encrypted by %s with key \"%s\""
@@ -184,7 +213,7 @@ final class RegistryOutput {
         }
         out.println("--- %s at revision %d".formatted(from.key(), from.revision()));
         out.println("+++ %s at revision %d".formatted(to.key(), to.revision()));
-        out.print(diff);
+        out.print(Printable.text(diff));
     }
 
     private List<String> lines(ObjectNode object) {
@@ -192,11 +221,15 @@ final class RegistryOutput {
     }
 
     private void print(ObjectNode object) {
-        if (format.equals("json")) {
-            GoJson.lines(object, INDENT).forEach(out::println);
-        } else {
-            out.print(ValueText.yaml(object));
+        if (!format.equals("json")) {
+            String yaml = ValueText.yaml(object);
+            if (Printable.text(yaml).equals(yaml)) {
+                out.print(yaml);
+                return;
+            }
+            // YAML's blocks and plain text have no escapes, and JSON is YAML too.
         }
+        GoJson.lines(object, INDENT).forEach(line -> out.println(Printable.text(line)));
     }
 
     /** Prints rows as a table, or for programs as a list with that name. */
@@ -212,6 +245,15 @@ final class RegistryOutput {
         for (ObjectNode row : rows) {
             cells.add(fields.stream().map(field -> row.path(field).asString("")).toList());
         }
-        out.print(Columns.text(cells, width));
+        columns(cells);
+    }
+
+    private void columns(List<List<String>> rows) {
+        out.print(
+                Columns.text(
+                        rows.stream()
+                                .map(row -> row.stream().map(Printable::line).toList())
+                                .toList(),
+                        width));
     }
 }

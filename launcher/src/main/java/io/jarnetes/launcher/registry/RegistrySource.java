@@ -7,6 +7,7 @@ import io.jarnetes.console.values.Value;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.etcd.ctl.client.Security;
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.backup.Backup;
 import io.jarnetes.launcher.commands.OwnFlags;
 import io.jarnetes.launcher.components.CommandLines;
 import io.jarnetes.launcher.directory.DataDirectory;
@@ -88,6 +89,14 @@ final class RegistrySource {
                                 + " for a data directory of `up`.");
     }
 
+    static Flag<String> snapshotFlag(OwnFlags flags) {
+        return flags.string(
+                "snapshot",
+                "",
+                "A backup to read instead of a running etcd: a snapshot, also as gzip or zip, or a"
+                        + " stopped member's db file or data directory.");
+    }
+
     /**
      * The etcd cluster to read.
      *
@@ -108,8 +117,8 @@ final class RegistrySource {
         }
     }
 
-    /** The keys for a snapshot file: those of the flag, or of the data directory if it has any. */
-    StoredValues valuesOfFile() {
+    /** For a command that reads only backups. */
+    void refuseEtcdFlags() {
         for (Flag<?> flag :
                 List.of(
                         endpoints,
@@ -127,9 +136,20 @@ final class RegistrySource {
                                 + " is for a running etcd, and can't be used with --snapshot");
             }
         }
+    }
+
+    /**
+     * The keys for a backup. The first of these counts: the flag, {@code --data-dir}, the backup's
+     * own, the default data directory, those beside the files in etcdctl's variables.
+     */
+    StoredValues valuesOf(Backup backup, Map<String, String> env) {
         Path keys = OwnFlags.directory(dataDir).resolve("pki").resolve(KEYS);
-        return decryptedBy(
-                given(encryption, dataDir.changed() || Files.isReadable(keys) ? keys : null));
+        if (!dataDir.changed() && backup.encryption() != null) {
+            keys = backup.encryption();
+        } else if (!dataDir.changed() && !Files.isReadable(keys)) {
+            keys = beside(value(authorities, env), env.getOrDefault("KUBECONFIG", ""));
+        }
+        return decryptedBy(given(encryption, keys));
     }
 
     /** The given flags that lead etcdctl to the same etcd, without the password. */

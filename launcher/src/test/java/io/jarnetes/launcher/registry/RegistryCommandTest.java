@@ -1,72 +1,24 @@
 package io.jarnetes.launcher.registry;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.base.Invocation;
-import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
-import io.jarnetes.etcd.server.program.EtcdProgram;
-import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.tests.support.Eventually;
-import io.jarnetes.tests.support.TestPorts;
-import java.io.ByteArrayInputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Base64;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.FutureTask;
-import javax.crypto.Cipher;
-import javax.crypto.spec.SecretKeySpec;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** {@code jarnetes registry} on an etcd with a known history. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class RegistryCommandTest {
+class RegistryCommandTest extends WithEtcd {
     private static final String WEB = "/registry/deployments/default/web";
-    private static final byte[] AES_KEY = new byte[32];
 
-    private final List<Integer> ports = TestPorts.take(2);
-    private final String url = "http://127.0.0.1:" + ports.getFirst();
-    private final Map<String, String> env = Map.of("ETCDCTL_ENDPOINTS", url);
-    private final CompletableFuture<Void> stop = new CompletableFuture<>();
-    private FutureTask<Integer> etcd;
+    private String snapshot = "";
 
     @BeforeAll
-    void start(@TempDir Path dir) throws Exception {
-        String peer = "http://127.0.0.1:" + ports.getLast();
-        List<String> args =
-                List.of(
-                        "--data-dir=" + dir.resolve("etcd"),
-                        "--listen-client-urls=" + url,
-                        "--advertise-client-urls=" + url,
-                        "--listen-peer-urls=" + peer,
-                        "--initial-advertise-peer-urls=" + peer,
-                        "--initial-cluster=default=" + peer,
-                        "--log-level=error");
-        etcd =
-                new FutureTask<>(() ->
-                        new EtcdProgram()
-                                .run(new Invocation(args, Map.of(), System.out, System.err, stop)));
-        Thread.ofPlatform().start(etcd);
-        Eventually.until(
-                "etcd",
-                () -> {
-                    etcdctl("", "get any");
-                    return true;
-                });
-
+    void write() throws Exception {
         // Revisions 2 and 3.
         put("/registry/configmaps/default/old", "{\"data\":{\"a\":\"1\"}}");
         put("/registry/configmaps/default/old", "{\"data\":{\"a\":\"2\"}}");
@@ -87,54 +39,12 @@ class RegistryCommandTest {
         put("/registry/example.com/widgets/one", "{\"kind\":\"Widget\"}");
         put("/registry/notes/plain", "first");
         put("/registry/notes/plain", "second");
-    }
-
-    @AfterAll
-    void stop() throws Exception {
-        stop.complete(null);
-        etcd.get();
+        snapshot = save("all.db");
     }
 
     private static String deployment(int replicas, String manager) {
         return "{\"metadata\":{\"name\":\"web\",\"managedFields\":[{\"manager\":\"%s\"}]},\"spec\":{\"replicas\":%s}}"
                 .formatted(manager, replicas);
-    }
-
-    private static String encrypted(String plain) throws Exception {
-        Cipher aes = Cipher.getInstance("AES/CBC/PKCS5Padding");
-        aes.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(AES_KEY, "AES"));
-        return "k8s:enc:aescbc:v1:key1:"
-                + new String(aes.getIV(), ISO_8859_1)
-                + new String(aes.doFinal(plain.getBytes(ISO_8859_1)), ISO_8859_1);
-    }
-
-    private void put(String key, String value) throws Exception {
-        etcdctl(value, "put " + key);
-    }
-
-    private void etcdctl(String input, String line) throws Exception {
-        EtcdctlProgram program =
-                new EtcdctlProgram(new ByteArrayInputStream(input.getBytes(ISO_8859_1)));
-        Commands.Result result =
-                Commands.run(
-                        program,
-                        env,
-                        (line + " --dial-timeout=1m --command-timeout=1m").split(" "));
-        assertThat(result.status()).as(result.output()).isZero();
-    }
-
-    private String registry(String line, String... more) throws Exception {
-        List<String> words = new ArrayList<>(List.of((line + " --command-timeout=1m").split(" ")));
-        words.addAll(List.of(more));
-        Commands.Result result =
-                Commands.run(new RegistryCommand(), env, words.toArray(String[]::new));
-        assertThat(result.status()).as(result.output()).isZero();
-        return result.output();
-    }
-
-    /** The lines of a table, with one space between columns. */
-    private List<String> table(String line) throws Exception {
-        return registry(line).replaceAll(" +", " ").lines().toList();
     }
 
     @Test
@@ -184,20 +94,8 @@ class RegistryCommandTest {
     }
 
     @Test
-    void getDecryptsWithTheKeysOfTheApiServer(@TempDir Path dir) throws Exception {
-        Path keys =
-                Files.writeString(
-                        dir.resolve("keys.yaml"),
-                        """
-                        apiVersion: apiserver.config.k8s.io/v1
-                        kind: EncryptionConfiguration
-                        resources:
-                        - resources: [secrets]
-                          providers:
-                          - aescbc: {keys: [{name: key1, secret: "%s"}]}
-                        """
-                                .formatted(Base64.getEncoder().encodeToString(AES_KEY)));
-        assertThat(registry("get secret/token", "--encryption-provider-config=" + keys))
+    void getDecryptsWithTheKeysOfTheApiServer() throws Exception {
+        assertThat(registry("get secret/token", withKeys()))
                 .endsWith("JSON, encrypted by aescbc with key \"key1\"\nkind: Secret\n");
     }
 
@@ -228,6 +126,30 @@ class RegistryCommandTest {
     }
 
     @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ls",
+                "ls wd",
+                "get deploy/web --rev 4",
+                "history cm/old",
+                "history deploy/gone -n test",
+                "diff deploy/web",
+                "diff deploy/web 4",
+                "changes"
+            })
+    void aSnapshotShowsTheSame(String line) throws Exception {
+        assertThat(registry(line, "--snapshot", snapshot)).isEqualTo(registry(line));
+    }
+
+    @Test
+    void historyGoesOnWithoutTheKey() throws Exception {
+        assertThat(table("history secret/token").subList(1, 3))
+                .satisfiesExactly(
+                        row -> assertThat(row).isEqualTo("8 created"),
+                        note -> assertThat(note).contains("can't be read: 1;", "key \"key1\""));
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             quoteCharacter = '~',
@@ -242,12 +164,19 @@ class RegistryCommandTest {
                 "get secret/token | is encrypted (aescbc, key \"key1\"), and that key is missing",
                 "ls deploymnets | did you mean deployments?",
                 "ls cm -n def | no key begins with /registry/configmaps/def/;",
+                "du deploymnets | did you mean deployments?",
+                "changes 2 | revision 2 has been compacted; revisions 3 to 12 can be read",
+                "changes 9 5 | takes the earlier revision first",
+                "export ns/old | if it was deleted before revision 3, where the history begins, use an earlier backup",
+                "export /registry/notes/plain | isn't a Kubernetes object",
                 "diff deploy/web last | \"last\" isn't a revision",
                 "diff /registry/notes/plain | isn't an object"
             })
     void refusalsSayWhatIsWrong(String line, String message) {
         assertThatThrownBy(() -> registry(line))
                 .isInstanceOf(UserException.class)
+                .hasMessageContaining(message);
+        assertThatThrownBy(() -> registry(line, "--snapshot", snapshot))
                 .hasMessageContaining(message);
     }
 }

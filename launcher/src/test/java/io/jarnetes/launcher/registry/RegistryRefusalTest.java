@@ -56,8 +56,13 @@ class RegistryRefusalTest {
                 "ls a b | `registry ls` takes no argument \"b\"; `jarnetes registry --help` shows"
                         + " its usage",
                 "get a -o xml | --output xml: must be text, yaml or json",
-                "ls --rev 3 | --rev is for `registry get`; `registry diff` takes revisions as"
-                        + " arguments after the object"
+                "ls --rev 3 | --rev is for `registry get` and `export`; `diff` and `changes` take"
+                        + " revisions as arguments",
+                "ls --secrets | --secrets is for `registry export`",
+                "export | `registry export` needs an object, such as deployments/default/web",
+                "changes a.db b.db --snapshot c.db | --snapshot can't be used with two other backups",
+                "du --snapshot a.db --endpoints x | --endpoints is for a running etcd, and can't be"
+                        + " used with --snapshot"
             })
     void invalidArguments(String words, String message) {
         refused(message, words.split(" "));

@@ -36,6 +36,13 @@ export function formatNumber(count) {
   return NUMBER.format(count);
 }
 
+/** @param {number} bytes in the units and with the digits of etcdctl */
+export function formatBytes(bytes) {
+  const power = Math.min(4, Math.floor(Math.log10(bytes || 1) / 3));
+  const amount = bytes / 1000 ** power;
+  return `${amount.toFixed(power > 0 && amount < 10 ? 1 : 0)} ${["B", "kB", "MB", "GB", "TB"][power]}`;
+}
+
 /** @param {number} epochMillis */
 export function formatTime(epochMillis) {
   return TIME.format(epochMillis);

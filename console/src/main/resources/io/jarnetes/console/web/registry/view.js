@@ -1,10 +1,10 @@
 import { h } from "preact";
 import { t } from "../core/language.js";
 import { positive } from "../core/route.js";
-import { Empty } from "../ui/states.js";
 import { KeyPanel } from "./key-panel.js";
 import { Slider } from "./slider.js";
 import { TreePanel } from "./tree.js";
+import { UsagePanel } from "./usage.js";
 
 /**
  * Its address has `key`, `prefix`, `rev`, `q`, `deleted`, `tab` and `fields`.
@@ -20,10 +20,8 @@ export function RegistryView(props) {
     h(TreePanel, props),
     h(
       "section",
-      { class: "panel", "aria-label": t("value") },
-      params.key
-        ? h(KeyPanel, { ...props, key: params.key })
-        : h(Empty, { icon: "registry", title: t("chooseKey") }, t("chooseKeyAdvice")),
+      { class: "panel", "aria-label": t(params.key ? "value" : "usage") },
+      params.key ? h(KeyPanel, { ...props, key: params.key }) : h(UsagePanel, null),
     ),
   );
 }

@@ -1,8 +1,7 @@
 /**
  * {@code etcdctl}: upstream's commands, flags, output and exit statuses. {@link
  * io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram} is the program, {@code Commands} lists all commands,
- * and the packages below contain them. {@link io.jarnetes.etcd.ctl.etcdctl.KeyReader} reads keys
- * for commands that upstream doesn't have.
+ * and the packages below contain them.
  *
  * <p>Words, keys and values are strings of bytes ({@link io.jarnetes.etcd.ctl.text.Bytes}).
  * Commands declare their flags when they are called, and load no classes that they don't need,

@@ -1,33 +1,26 @@
 package io.jarnetes.etcd.ctl.reader;
 
+import com.google.protobuf.MessageLite;
 import io.jarnetes.base.Load;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
-import io.jarnetes.etcd.ctl.etcdctl.session.KeyRange;
+import io.jarnetes.etcd.ctl.client.Method;
 import io.jarnetes.etcd.ctl.etcdctl.session.Methods;
 import io.jarnetes.etcd.ctl.reader.PolledMember.Answer;
-import io.jarnetes.etcd.ctl.text.Bytes;
-import io.jarnetes.etcd.proto.etcdserverpb.LeaseTimeToLiveRequest;
-import io.jarnetes.etcd.proto.etcdserverpb.LeaseTimeToLiveResponse;
+import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads from the member that knows most. A member that is cut off or paused keeps its connections
  * and reports no error, so all members are compared all the time.
  */
-public final class ClusterReader implements StoreReader {
-    private static final int PAGE_KEYS = 20_000;
-    private static final int PAGE_VALUES = 200;
-
+public final class ClusterReader extends RemoteReader {
     /** After this long, another member is preferred to a silent one. */
     private static final Duration PATIENCE = Duration.ofMillis(1500);
 
@@ -106,7 +99,8 @@ public final class ClusterReader implements StoreReader {
         return best().answer().position();
     }
 
-    private RangeResponse range(RangeRequest.Builder request) {
+    @Override
+    RangeResponse range(RangeRequest.Builder request) {
         if (members.size() > 1) {
             try {
                 return best().member().call(Methods.range(), request.build(), FIRST_TRY);
@@ -120,73 +114,26 @@ public final class ClusterReader implements StoreReader {
     }
 
     @Override
-    public @Nullable Pair get(String key, long revision) {
-        RangeResponse found = range(PolledMember.range(key, revision));
-        return found.getKvsCount() == 0 ? null : PolledMember.pair(found.getKvs(0), true);
-    }
-
-    @Override
-    public long keys(String prefix, long revision, Consumer<Pair> taker) {
-        KeyRange keys = KeyRange.prefix(prefix);
-        RangeRequest.Builder request =
-                PolledMember.range(keys.key(), revision)
-                        .setRangeEnd(keys.endBytes())
-                        .setKeysOnly(true)
-                        .setLimit(PAGE_KEYS);
-        return pages(
-                request,
-                pair -> {
-                    taker.accept(pair);
-                    return true;
-                });
-    }
-
-    @Override
-    public void values(String prefix, String from, long revision, Predicate<Pair> taker) {
-        KeyRange keys = KeyRange.prefix(prefix);
-        pages(
-                PolledMember.range(from.compareTo(keys.key()) > 0 ? from : keys.key(), revision)
-                        .setRangeEnd(keys.endBytes())
-                        .setLimit(PAGE_VALUES),
-                taker);
-    }
-
-    private long pages(RangeRequest.Builder request, Predicate<Pair> taker) {
-        while (true) {
-            RangeResponse page = range(request);
-            boolean wanted =
-                    page.getKvsList().stream()
-                            .allMatch(kv ->
-                                    taker.test(PolledMember.pair(kv, !request.getKeysOnly())));
-            if (request.getRevision() == 0) {
-                request.setRevision(page.getHeader().getRevision());
-            }
-            if (!wanted || !page.getMore()) {
-                return request.getRevision();
-            }
-            request.setKey(page.getKvsList().getLast().getKey().concat(Bytes.raw("\0")));
-        }
+    <R> R call(Method<R> method, MessageLite request) {
+        return best().member().call(method, request, Load.stretch(FIRST_TRY));
     }
 
     @Override
     public Changes changes(long from) {
         PolledMember member = best().member();
-        return new MemberChanges(member, from, () -> best().member().equals(member));
+        return new MemberChanges(
+                member.stream("Watch/Watch", false, Deadline.NEVER),
+                from,
+                () -> best().member().equals(member),
+                member::failed);
     }
 
     @Override
     public LeaseTime lease(long id) {
-        Choice best = best();
-        if (!best.answer().position().hasLeader()) {
+        if (!best().answer().position().hasLeader()) {
             throw new ReadException("only a leader knows the time of a lease");
         }
-        LeaseTimeToLiveResponse lease =
-                best.member()
-                        .call(
-                                Methods.timeToLive(),
-                                LeaseTimeToLiveRequest.newBuilder().setID(id).build(),
-                                Load.stretch(FIRST_TRY));
-        return new LeaseTime(lease.getTTL(), lease.getGrantedTTL());
+        return super.lease(id);
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.jarnetes.etcd.storage.mvcc.kv.MvccException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,13 +22,21 @@ import org.jspecify.annotations.Nullable;
  * itself: after a break the store may be another one, restored from a snapshot.
  */
 final class MemberChanges implements StoreReader.Changes {
-    private final PolledMember member;
+    private final Consumer<ReadException> onBreak;
     private final BooleanSupplier stillBest;
     private final BlockingCall call;
     private final WholeRevisions revisions = new WholeRevisions();
 
-    MemberChanges(PolledMember member, long from, BooleanSupplier stillBest) {
-        this.member = member;
+    /**
+     * @param call a new stream of Watch
+     */
+    MemberChanges(
+            BlockingCall call,
+            long from,
+            BooleanSupplier stillBest,
+            Consumer<ReadException> onBreak) {
+        this.call = call;
+        this.onBreak = onBreak;
         this.stillBest = stillBest;
         KeyRange all = KeyRange.prefix("");
         WatchCreateRequest.Builder create =
@@ -37,7 +46,6 @@ final class MemberChanges implements StoreReader.Changes {
                         .setStartRevision(from)
                         .setPrevKv(true)
                         .setFragment(true);
-        call = member.stream("Watch/Watch", false, Deadline.NEVER);
         try {
             call.send(
                     WatchRequest.newBuilder().setCreateRequest(create).build().toByteArray(),
@@ -84,7 +92,7 @@ final class MemberChanges implements StoreReader.Changes {
                 return null;
             }
             ReadException failure = new ReadException(e.text());
-            member.failed(failure);
+            onBreak.accept(failure);
             throw failure;
         } catch (InvalidProtocolBufferException e) {
             throw new ReadException("a member's event can't be decoded");

@@ -183,6 +183,11 @@ public final class SnapshotReader implements StoreReader {
     }
 
     @Override
+    public Size size() {
+        return read(() -> new Size(backend.size(), backend.sizeInUse()));
+    }
+
+    @Override
     public LeaseTime lease(long id) {
         Lease lease = lessor.lookup(id);
         return lease == null ? new LeaseTime(-1L, 0) : new LeaseTime(null, lease.ttlSeconds());

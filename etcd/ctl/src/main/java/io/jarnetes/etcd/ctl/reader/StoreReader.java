@@ -26,6 +26,13 @@ public interface StoreReader extends AutoCloseable {
      */
     record LeaseTime(@Nullable Long left, long granted) {}
 
+    /**
+     * The size of the database in bytes, which etcd compares with its quota.
+     *
+     * @param inUse without the free pages
+     */
+    record Size(long bytes, long inUse) {}
+
     /** The writes to all keys, in order; for one thread. */
     interface Changes extends AutoCloseable {
         /** The next whole revisions; empty if none comes within that time. */
@@ -56,6 +63,57 @@ public interface StoreReader extends AutoCloseable {
     void values(String prefix, String from, long revision, Predicate<Pair> taker);
 
     Changes changes(long from);
+
+    /**
+     * Passes on the writes to all keys, in order.
+     *
+     * @param after the revision before the first; not older than the last compaction
+     * @param last a revision that the store has reached
+     */
+    default void replay(long after, long last, Consumer<KeyChange> taker) {
+        if (after >= last) {
+            return;
+        }
+        try (Changes changes = changes(after + 1)) {
+            for (long seen = after; seen < last; ) {
+                List<KeyChange> next = changes.next(Duration.ofSeconds(1));
+                if (next.isEmpty()) {
+                    // Fails if the store has stopped answering, or was replaced by an older one.
+                    get(PolledMember.FIRST_KEY, last);
+                }
+                for (KeyChange change : next) {
+                    seen = change.after().revision();
+                    if (seen <= last) {
+                        taker.accept(change);
+                    }
+                }
+            }
+        }
+    }
+
+    /**
+     * Passes on all writes of a key that the store still has, including deletions, oldest first. If
+     * older ones are compacted, the first is the one that the compaction kept.
+     */
+    default void history(String key, Consumer<Pair> taker) {
+        long newest = keys(PolledMember.FIRST_KEY, 0, _ -> {});
+        long oldest = Math.max(1, compacted(0, newest));
+        Pair kept = get(key, oldest);
+        if (kept != null) {
+            taker.accept(kept);
+        }
+        replay(
+                oldest,
+                newest,
+                change -> {
+                    Pair pair = change.after();
+                    if (pair.key().equals(key)) {
+                        taker.accept(pair);
+                    }
+                });
+    }
+
+    Size size();
 
     LeaseTime lease(long id);
 

@@ -3,7 +3,6 @@ package io.jarnetes.etcd.storage.backend;
 import io.jarnetes.etcd.storage.bbolt.Cursor;
 import io.jarnetes.etcd.storage.bbolt.Db;
 import io.jarnetes.etcd.storage.bbolt.Options;
-import io.jarnetes.etcd.storage.bbolt.Stats;
 import io.jarnetes.etcd.storage.bbolt.Tx;
 import io.jarnetes.etcd.storage.disk.CorruptFileException;
 import io.jarnetes.etcd.storage.disk.Disk;
@@ -155,8 +154,8 @@ final class BboltFile implements BackendFile {
 
     @Override
     public long sizeInUse() {
-        Stats stats = db.stats();
-        return stats.sizeBytes() - stats.freePages() * db.pageSize();
+        long freeBytes = db.freePages() * db.pageSize();
+        return size() - freeBytes;
     }
 
     @Override

@@ -113,6 +113,14 @@ public final class Db implements AutoCloseable {
                 meta.txid());
     }
 
+    /** The number of free pages. A read-only Db reads the whole file to count them. */
+    public long freePages() {
+        requireOpen();
+        return options.readOnly()
+                ? PageScan.freelist(file.path(), pages, readers.newest()).freeCount()
+                : freePages;
+    }
+
     /** The page size of this file in bytes. */
     public int pageSize() {
         return pages.pageSize();

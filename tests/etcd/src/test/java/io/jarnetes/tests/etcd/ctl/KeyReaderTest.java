@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.etcd.ctl.client.ClientConfig;
-import io.jarnetes.etcd.ctl.client.ClientException;
-import io.jarnetes.etcd.ctl.etcdctl.KeyReader;
-import io.jarnetes.etcd.ctl.etcdctl.KeyReader.Written;
 import io.jarnetes.etcd.ctl.exchange.Ctl;
 import io.jarnetes.etcd.ctl.exchange.Place;
 import io.jarnetes.etcd.ctl.exchange.Server;
 import io.jarnetes.etcd.ctl.exchange.ServerProgram;
+import io.jarnetes.etcd.ctl.reader.KeyReader;
+import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.etcd.ctl.reader.ReadException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,25 +40,29 @@ class KeyReaderTest {
                     List.of("put a 1", "put b 1", "put a 2", "del a", "put a 3", "del b")) {
                 call(place, line);
             }
-            assertThat(shown(reader.history("a"))).containsExactly("2:1", "4:2", "5:-", "6:3");
-            assertThat(shown(reader.history("b"))).containsExactly("3:1", "7:-");
-            assertThat(reader.history("c")).isEmpty();
-            assertThat(reader.get("a", 4).found()).satisfies(KeyReaderTest::isTheSecond);
-            assertThat(reader.get("a", 5).found()).isNull();
+            assertThat(history(reader, "a")).containsExactly("2:1", "4:2", "5:-", "6:3");
+            assertThat(history(reader, "b")).containsExactly("3:1", "7:-");
+            assertThat(history(reader, "c")).isEmpty();
+            assertThat(reader.get("a", 4)).satisfies(KeyReaderTest::isTheSecond);
+            assertThat(reader.get("a", 5)).isNull();
             call(place, "compact 4");
-            assertThat(shown(reader.history("a"))).containsExactly("4:2", "5:-", "6:3");
-            assertThat(shown(reader.history("b"))).containsExactly("3:1", "7:-");
+            assertThat(history(reader, "a")).containsExactly("4:2", "5:-", "6:3");
+            assertThat(history(reader, "b")).containsExactly("3:1", "7:-");
             assertThatThrownBy(() -> reader.get("a", 3))
-                    .isInstanceOf(ClientException.class)
+                    .isInstanceOf(ReadException.class)
                     .hasMessageContaining("has been compacted");
             List<String> keys = new ArrayList<>();
-            reader.each("a", true, found -> keys.add(found.key()));
+            reader.keys("a", 0, found -> keys.add(found.key()));
             assertThat(keys).containsExactly("a");
+            List<Long> revisions = new ArrayList<>();
+            reader.replay(4, 6, change -> revisions.add(change.after().revision()));
+            assertThat(revisions).containsExactly(5L, 6L);
+            assertThat(reader.size().inUse()).isBetween(1L, reader.size().bytes());
             server.end(false);
         }
     }
 
-    private static void isTheSecond(Written written) {
+    private static void isTheSecond(Pair written) {
         assertThat(written.value()).isEqualTo("2".getBytes(UTF_8));
         assertThat(written.created()).isEqualTo(2);
         assertThat(written.version()).isEqualTo(2);
@@ -81,7 +85,9 @@ class KeyReaderTest {
     }
 
     /** Revisions and values. */
-    private static List<String> shown(List<Written> writes) {
+    private static List<String> history(KeyReader reader, String key) {
+        List<Pair> writes = new ArrayList<>();
+        reader.history(key, writes::add);
         return writes.stream()
                 .map(each ->
                         each.revision()

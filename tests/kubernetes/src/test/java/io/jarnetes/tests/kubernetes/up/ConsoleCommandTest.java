@@ -36,9 +36,9 @@ class ConsoleCommandTest {
         Path junk = Files.writeString(dir.resolve("junk"), "not etcd's\n".repeat(5000));
         Path empty = Files.createFile(dir.resolve("empty"));
         refused("name another etcd with --endpoints", "--data-dir=" + dir);
-        refused("there is no such file", "--snapshot=" + dir.resolve("none"));
-        refused("--snapshot needs a snapshot of etcd", "--snapshot=" + junk);
-        refused("--snapshot needs a snapshot of etcd", "--snapshot=" + empty);
+        refused("no such file", "--snapshot=" + dir.resolve("none"));
+        refused("junk is not", "--snapshot=" + junk);
+        refused("is empty", "--snapshot=" + empty);
         assertThat(empty).isEmptyFile();
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             String etcd = "--endpoints=127.0.0.1:" + taken.getLocalPort();

@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.registry;
+package io.jarnetes.console.values;
 
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
@@ -18,10 +18,9 @@ import tools.jackson.databind.node.ObjectNode;
  * written with all names that kubectl knows. Those of custom resources come from their definitions,
  * which are read only if a name is unknown.
  */
-final class RegistryNames {
+public final class RegistryNames {
 
-    static final String ROOT = "/registry/";
-
+    private final String root;
     private final List<Type> types = new ArrayList<>();
     private final Supplier<List<ObjectNode>> definitions;
     private boolean complete;
@@ -33,12 +32,23 @@ final class RegistryNames {
      * @param aliases all names, in lower case
      * @param prefix the prefix of its keys, with a trailing slash
      */
-    record Type(String name, List<String> aliases, boolean namespaced, String prefix) {}
+    public record Type(String name, List<String> aliases, boolean namespaced, String prefix) {}
 
     /**
+     * Where a key belongs.
+     *
+     * @param type outside the API servers' prefix, the key's first folder
+     * @param prefix of all keys of the type
+     * @param namespace empty for none
+     */
+    public record Place(String type, String prefix, String namespace, String name) {}
+
+    /**
+     * @param prefix the API servers' {@code --etcd-prefix}, without a trailing slash
      * @param definitions the CustomResourceDefinitions in etcd
      */
-    RegistryNames(Supplier<List<ObjectNode>> definitions) {
+    public RegistryNames(String prefix, Supplier<List<ObjectNode>> definitions) {
+        root = prefix + "/";
         this.definitions = definitions;
         Map<String, Type> byPrefix = new LinkedHashMap<>();
         for (ResourceDefinition each : ResourceTable.known().all()) {
@@ -53,7 +63,7 @@ final class RegistryNames {
                                         each.group(),
                                         each.shortNames()),
                                 each.namespaced(),
-                                ROOT + each.storagePrefix() + "/"));
+                                root + each.storagePrefix() + "/"));
             }
         }
         types.addAll(byPrefix.values());
@@ -70,8 +80,38 @@ final class RegistryNames {
         return names;
     }
 
+    /** The beginning of the API servers' keys, with a trailing slash. */
+    public String root() {
+        return root;
+    }
+
+    /** Reads no definitions, so it also places the keys of types that are gone or unknown. */
+    public Place place(String key) {
+        if (!key.startsWith(root)) {
+            int slash = key.indexOf('/', 1);
+            String folder = slash < 0 ? key : key.substring(0, slash + 1);
+            return new Place(folder, folder, "", key.substring(folder.length()));
+        }
+        for (Type type : types) {
+            if (key.startsWith(type.prefix())) {
+                return place(key, type.name(), type.prefix());
+            }
+        }
+        String[] parts = key.substring(root.length()).split("/", 3);
+        return parts.length == 3 && parts[0].contains(".")
+                ? place(key, parts[1] + "." + parts[0], root + parts[0] + "/" + parts[1] + "/")
+                : place(key, parts[0], root + parts[0] + (parts.length > 1 ? "/" : ""));
+    }
+
+    private static Place place(String key, String type, String prefix) {
+        String rest = key.substring(prefix.length());
+        int slash = rest.indexOf('/');
+        return new Place(
+                type, prefix, rest.substring(0, Math.max(0, slash)), rest.substring(slash + 1));
+    }
+
     /** All types, including custom resources. */
-    List<Type> types() {
+    public List<Type> types() {
         if (!complete) {
             complete = true;
             definitions.get().forEach(definition -> types.add(custom(definition.path("spec"))));
@@ -79,7 +119,7 @@ final class RegistryNames {
         return types;
     }
 
-    private static Type custom(JsonNode spec) {
+    private Type custom(JsonNode spec) {
         JsonNode names = spec.path("names");
         String plural = names.path("plural").asString("");
         String group = spec.path("group").asString("");
@@ -90,11 +130,11 @@ final class RegistryNames {
                 plural + "." + group,
                 aliases(plural, names.path("singular").asString(kind), group, shortNames),
                 spec.path("scope").asString("").equals("Namespaced"),
-                ROOT + group + "/" + plural + "/");
+                root + group + "/" + plural + "/");
     }
 
     /** Finds a type by any of its names. */
-    Optional<Type> type(String word) {
+    public Optional<Type> type(String word) {
         String name = word.toLowerCase(Locale.ROOT);
         Optional<Type> known = named(name);
         if (known.isPresent() || complete) {
@@ -109,7 +149,7 @@ final class RegistryNames {
     }
 
     /** Finds the type that a key belongs to. */
-    Optional<Type> typeOf(String key) {
+    public Optional<Type> typeOf(String key) {
         return types().stream().filter(type -> key.startsWith(type.prefix())).findFirst();
     }
 
@@ -120,7 +160,7 @@ final class RegistryNames {
      *     /registry/}
      * @param namespace for names without one
      */
-    List<String> keys(String word, String namespace) {
+    public List<String> keys(String word, String namespace) {
         if (word.startsWith("/")) {
             return List.of(word);
         }
@@ -136,7 +176,7 @@ final class RegistryNames {
                                                 ? namespace + "/"
                                                 : "")
                                         + rest));
-        keys.add(ROOT + word);
+        keys.add(root + word);
         return keys;
     }
 
@@ -145,7 +185,7 @@ final class RegistryNames {
      *
      * @param namespace empty for all
      */
-    String prefix(String word, String namespace) {
+    public String prefix(String word, String namespace) {
         String path = word.endsWith("/") ? word.substring(0, word.length() - 1) : word;
         if (path.startsWith("/")) {
             return path;
@@ -156,6 +196,6 @@ final class RegistryNames {
                 .map(type -> type.prefix() + rest)
                 .map(prefix ->
                         prefix.endsWith("/") ? prefix.substring(0, prefix.length() - 1) : prefix)
-                .orElse(ROOT + path);
+                .orElse(root + path);
     }
 }

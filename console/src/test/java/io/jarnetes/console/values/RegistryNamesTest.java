@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.registry;
+package io.jarnetes.console.values;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,7 +19,8 @@ class RegistryNamesTest {
             """;
 
     private final RegistryNames names =
-            new RegistryNames(() -> List.of((ObjectNode) new JsonMapper().readTree(TAB)));
+            new RegistryNames(
+                    "/registry", () -> List.of((ObjectNode) new JsonMapper().readTree(TAB)));
 
     @ParameterizedTest
     @CsvSource({
@@ -36,6 +37,22 @@ class RegistryNamesTest {
     })
     void keys(String word, String key) {
         assertThat(names.keys(word, "shop").getFirst()).isEqualTo(key);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/registry/services/specs/shop/web, services, shop, web",
+        "/registry/minions/node-0, nodes, '', node-0",
+        "/registry/gone.example.com/things/shop/a, things.gone.example.com, shop, a",
+        "/registry/podsecuritypolicy/strict, podsecuritypolicy, '', strict",
+        "/registry/health, health, '', ''",
+        "/calico/ipam/v2, /calico/, '', ipam/v2",
+        "compact_rev_key, compact_rev_key, '', ''"
+    })
+    void places(String key, String type, String namespace, String name) {
+        assertThat(names.place(key))
+                .extracting("type", "namespace", "name")
+                .containsExactly(type, namespace, name);
     }
 
     /** A key below {@code /registry} may look like another type's name. */

@@ -1,0 +1,132 @@
+package io.jarnetes.launcher.registry;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.jarnetes.base.Invocation;
+import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
+import io.jarnetes.etcd.server.program.EtcdProgram;
+import io.jarnetes.launcher.Commands;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.TestPorts;
+import java.io.ByteArrayInputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import javax.crypto.Cipher;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An etcd in this process for all tests of a class, and the commands that write and read it. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init") // set before all tests
+abstract class WithEtcd {
+    private static final byte[] AES_KEY = new byte[32];
+
+    private final List<Integer> ports = TestPorts.take(2);
+    private final String url = "http://127.0.0.1:" + ports.getFirst();
+    private final Map<String, String> env = Map.of("ETCDCTL_ENDPOINTS", url);
+    private final CompletableFuture<Void> stop = new CompletableFuture<>();
+    private FutureTask<Integer> etcd;
+
+    Path dir;
+
+    @BeforeAll
+    void startEtcd(@TempDir Path folder) throws Exception {
+        dir = folder;
+        String peer = "http://127.0.0.1:" + ports.getLast();
+        List<String> args =
+                List.of(
+                        "--data-dir=" + dir.resolve("etcd"),
+                        "--listen-client-urls=" + url,
+                        "--advertise-client-urls=" + url,
+                        "--listen-peer-urls=" + peer,
+                        "--initial-advertise-peer-urls=" + peer,
+                        "--initial-cluster=default=" + peer,
+                        "--log-level=error");
+        etcd =
+                new FutureTask<>(() ->
+                        new EtcdProgram()
+                                .run(new Invocation(args, Map.of(), System.out, System.err, stop)));
+        Thread.ofPlatform().start(etcd);
+        Eventually.until(
+                "etcd",
+                () -> {
+                    etcdctl("", "get any");
+                    return true;
+                });
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        stop.complete(null);
+        etcd.get();
+    }
+
+    /** The flag for a file with the key of {@link #encrypted}. */
+    String withKeys() throws Exception {
+        return "--encryption-provider-config="
+                + Files.writeString(
+                        dir.resolve("keys.yaml"),
+                        """
+                        apiVersion: apiserver.config.k8s.io/v1
+                        kind: EncryptionConfiguration
+                        resources:
+                        - resources: [secrets]
+                          providers:
+                          - aescbc: {keys: [{name: key1, secret: "%s"}]}
+                        """
+                                .formatted(Base64.getEncoder().encodeToString(AES_KEY)));
+    }
+
+    String save(String name) throws Exception {
+        etcdctl("", "snapshot save", dir.resolve(name).toString());
+        return dir.resolve(name).toString();
+    }
+
+    static String encrypted(String plain) throws Exception {
+        Cipher aes = Cipher.getInstance("AES/CBC/PKCS5Padding");
+        aes.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(AES_KEY, "AES"));
+        return "k8s:enc:aescbc:v1:key1:"
+                + new String(aes.getIV(), ISO_8859_1)
+                + new String(aes.doFinal(plain.getBytes(ISO_8859_1)), ISO_8859_1);
+    }
+
+    void put(String key, String value) throws Exception {
+        etcdctl(value, "put " + key);
+    }
+
+    void etcdctl(String input, String line, String... more) throws Exception {
+        EtcdctlProgram program =
+                new EtcdctlProgram(new ByteArrayInputStream(input.getBytes(ISO_8859_1)));
+        String limits = " --dial-timeout=1m --command-timeout=1m";
+        Commands.Result result = Commands.run(program, env, words(line + limits, more));
+        assertThat(result.status()).as(result.output()).isZero();
+    }
+
+    private static String[] words(String line, String... more) {
+        return Stream.concat(Stream.of(line.split(" ")), Stream.of(more)).toArray(String[]::new);
+    }
+
+    /** The output and the notes of a command. */
+    String registry(String line, String... more) throws Exception {
+        boolean files = String.join(" ", more).matches(".*(--snapshot|\\.db .*\\.db).*");
+        String[] words = words(line + (files ? "" : " --command-timeout=1m"), more);
+        Commands.Result result = Commands.run(new RegistryCommand(), env, words);
+        assertThat(result.status()).as(result.output()).isZero();
+        return result.output();
+    }
+
+    /** The lines of a table, with one space between columns. */
+    List<String> table(String line, String... more) throws Exception {
+        return registry(line, more).replaceAll(" +", " ").lines().toList();
+    }
+}
