@@ -43,14 +43,17 @@ interface AdmissionModule {
 
     @Provides
     @Singleton
-    static AdmissionChain chain(ApiServerConfig config, AdmissionPlugins plugins, Listers listers) {
+    static AdmissionChain chain(
+            ApiServerConfig config, AdmissionPlugins plugins, MissingAddons addons) {
         AdmissionChain chain =
                 plugins.chain(config.admission().enabled(), config.admission().disabled());
-        Set<String> missing = config.kubelets().missingAddons();
+        return addons.missing().isEmpty() ? chain : chain.then(addons);
+    }
+
+    @Provides
+    static MissingAddons missingAddons(ApiServerConfig config, Listers listers) {
         boolean simulated = !config.kubelets().simulatedNodes().isEmpty();
-        return missing.isEmpty()
-                ? chain
-                : chain.then(new MissingAddons(missing, simulated, listers));
+        return new MissingAddons(config.kubelets().missingAddons(), simulated, listers);
     }
 
     @Provides

@@ -48,6 +48,12 @@ class MissingAddonsTest {
         return reply.headers().getOrDefault("warning", "");
     }
 
+    private static String discovery(ServedClient client, String command) throws Exception {
+        Map<String, String> headers =
+                Map.of("Authorization", "Bearer admin", "Kubectl-Command", command);
+        return client.call("GET", "/apis", headers, "").headers().getOrDefault("warning", "");
+    }
+
     private static void awaitReady(ServedClient client) {
         Map<String, String> admin = Map.of("Authorization", "Bearer admin");
         for (String path : List.of("/readyz", "/api/v1/namespaces/default")) {
@@ -92,7 +98,10 @@ class MissingAddonsTest {
                     .isEmpty();
             assertThat(create(client, AUTOSCALERS, AUTOSCALER))
                     .contains("start the workers with --addons=metrics-server");
-            assertThat(create(client, INGRESSES, INGRESS)).contains("--addons=ingress");
+            assertThat(create(client, INGRESSES, INGRESS))
+                    .contains("--addons=ingress", "ADDONS=ingress");
+            assertThat(discovery(client, "kubectl top pod")).contains("--addons=metrics-server");
+            assertThat(discovery(client, "kubectl get")).isEmpty();
 
             create(client, NETWORKING + "ingressclasses", "{'controller': 'example.com/own'}");
             Eventually.until(

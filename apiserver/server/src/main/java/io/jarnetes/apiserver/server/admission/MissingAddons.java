@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
  * Warns whoever creates an object that nothing in this cluster acts on. Upstream has no such
  * plugin, so only {@code --missing-addons} turns it on.
  *
- * @param missing some of {@link #NAMES}
+ * @param missing some of {@link #NAMES}, or {@link #NONE}
  * @param simulated whether the nodes are simulated, so that no add-on can run in a Pod
  */
 public record MissingAddons(Set<String> missing, boolean simulated, Listers listers)
@@ -24,6 +24,9 @@ public record MissingAddons(Set<String> missing, boolean simulated, Listers list
 
     /** As {@code up --addons} names them. */
     public static final List<String> NAMES = List.of(METRICS, POLICY, INGRESS, BALANCER);
+
+    /** Leaves only the warnings of {@link InstalledAddons}. */
+    public static final String NONE = "none";
 
     @Override
     public String name() {
@@ -52,15 +55,9 @@ public record MissingAddons(Set<String> missing, boolean simulated, Listers list
         return switch (write.resource()) {
             case "services" -> write.group().isEmpty() ? service(object) : Optional.empty();
             case "networkpolicies" ->
-                    lacks(
-                            write.group().equals("networking.k8s.io"),
-                            POLICY,
-                            "this NetworkPolicy is not enforced");
+                    write.group().equals("networking.k8s.io") ? policy() : Optional.empty();
             case "ingresses" ->
-                    lacks(
-                            write.group().equals("networking.k8s.io") && !hasOwnIngress(),
-                            INGRESS,
-                            "this Ingress gets no address and no traffic");
+                    write.group().equals("networking.k8s.io") ? ingress(object) : Optional.empty();
             case "horizontalpodautoscalers" ->
                     lacks(
                             write.group().equals("autoscaling") && !hasOwnMetrics(),
@@ -80,6 +77,21 @@ public record MissingAddons(Set<String> missing, boolean simulated, Listers list
                             "no controller acts on this autoscaler");
             default -> Optional.empty();
         };
+    }
+
+    private Optional<String> policy() {
+        return lacks(true, POLICY, "this NetworkPolicy is not enforced")
+                .or(() -> new InstalledAddons(listers).networkPolicy());
+    }
+
+    private Optional<String> ingress(JsonNode ingress) {
+        return lacks(!hasOwnIngress(), INGRESS, "this Ingress gets no address and no traffic")
+                .or(() -> new InstalledAddons(listers).ingress(ingress));
+    }
+
+    /** The warning for {@code kubectl top}, whose own error names no cause. */
+    public Optional<String> top() {
+        return lacks(!hasOwnMetrics(), METRICS, "this cluster has no CPU or memory metrics");
     }
 
     private Optional<String> service(JsonNode service) {
@@ -112,7 +124,7 @@ public record MissingAddons(Set<String> missing, boolean simulated, Listers list
                         ? "%s: the nodes are simulated. Use real workers: jarnetes up --workers 2"
                                 + " --addons=%s"
                         : "%s, unless you have installed something for it: start the workers with"
-                                + " --addons=%s";
+                                + " --addons=%2$s, or in Compose with ADDONS=%2$s";
         return Optional.of(cure.formatted(effect, addon));
     }
 

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  * Collects texts for {@code Warning} headers (RFC 7234 §5.5), each once, as upstream does. They are
  * sent with every response, errors included.
  */
-final class Warnings implements Consumer<String> {
+public final class Warnings implements Consumer<String> {
 
     /** If all texts together are longer, each is cut to {@link #MAX_CUT_CHARACTERS}. */
     private static final int MAX_TOTAL_CHARACTERS = 4 * 1024;
@@ -69,7 +69,7 @@ final class Warnings implements Consumer<String> {
     }
 
     /** The header's value: {@code 299 - "TEXT"}. */
-    static String header(String text) {
+    public static String header(String text) {
         return "299 - \"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
     }
 

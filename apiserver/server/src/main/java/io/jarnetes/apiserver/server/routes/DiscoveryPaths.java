@@ -3,8 +3,10 @@ package io.jarnetes.apiserver.server.routes;
 import io.jarnetes.apiserver.schema.ApiGroup;
 import io.jarnetes.apiserver.schema.GroupVersion;
 import io.jarnetes.apiserver.schema.ResourceTable;
+import io.jarnetes.apiserver.server.admission.MissingAddons;
 import io.jarnetes.apiserver.server.aggregation.Aggregation;
 import io.jarnetes.apiserver.server.discovery.Discovery;
+import io.jarnetes.apiserver.server.endpoints.Warnings;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.errors.ApiException;
@@ -27,6 +29,7 @@ final class DiscoveryPaths {
     private final Aggregation others;
     private final PublicAddress address;
     private final Documents documents;
+    private final MissingAddons addons;
 
     /**
      * @param own the resources of this server
@@ -38,12 +41,14 @@ final class DiscoveryPaths {
             ServedResources own,
             Aggregation others,
             PublicAddress address,
-            Documents documents) {
+            Documents documents,
+            MissingAddons addons) {
         this.builtIn = builtIn;
         this.own = own;
         this.others = others;
         this.address = address;
         this.documents = documents;
+        this.addons = addons;
     }
 
     void install(PathMux mux) {
@@ -82,6 +87,11 @@ final class DiscoveryPaths {
     }
 
     private void groups(ApiRequest request, ApiResponse response) {
+        // kubectl says which command it runs. This one looks here for the metrics, and gives up.
+        if (request.headers().all("Kubectl-Command").stream()
+                .anyMatch(command -> command.startsWith("kubectl top"))) {
+            addons.top().ifPresent(text -> response.addHeader("Warning", Warnings.header(text)));
+        }
         Discovery now = discovery();
         documents.write(request, response, new Both(now::groupList, now::aggregatedGroups));
     }
