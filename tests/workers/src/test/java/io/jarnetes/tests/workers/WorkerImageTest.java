@@ -27,10 +27,12 @@ class WorkerImageTest {
     private static final String RELEASE =
             """
             mkdir -p kubernetes/node/bin out
-            touch kubernetes/node/bin/{kubeadm,kubectl,kubelet,kube-proxy,kube-log-runner}
+            touch crictl kubernetes/node/bin/{kubeadm,kubectl,kubelet,kube-proxy,kube-log-runner}
             tar -czf node.tar.gz kubernetes
             echo "arm64 file://$PWD/node.tar.gz $(sha512sum < node.tar.gz | cut -c1-128)" > list
             echo "amd64 file://$PWD/node.tar.gz $(sha512sum < list | cut -c1-128)" >> list
+            tar -czf crictl-v1.tar.gz crictl
+            echo "ppc64el file://$PWD/crictl-v1.tar.gz $(sha256sum < crictl-v1.tar.gz | cut -c1-64)" >> list
             """;
 
     private final Tools shell = Tools.of(Map.of("SOURCES", SOURCES.toString()));
@@ -80,6 +82,7 @@ class WorkerImageTest {
 
         assertThat(shell.ok(download.formatted("arm64") + " && ls out").lines())
                 .containsExactlyInAnyOrder("kubeadm", "kubectl", "kubelet", "kube-proxy");
+        assertThat(shell.ok(download.formatted("ppc64el") + " && ls out")).contains("crictl");
     }
 
     @Test

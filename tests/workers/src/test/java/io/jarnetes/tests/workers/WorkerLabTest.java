@@ -128,6 +128,18 @@ class WorkerLabTest {
     }
 
     @Test
+    void crictlNeedsNoFlags() {
+        String crictl = "exec -T worker-2 crictl ";
+        String id = lab.compose(crictl + "ps --quiet --label io.kubernetes.pod.name=second");
+        assertThat(id).matches("[0-9a-f]{64}\n");
+        assertThat(lab.compose(crictl + "ps")).startsWith("CONTAINER").contains("second");
+        assertThat(lab.compose(crictl + "logs " + id))
+                .contains("second\n")
+                .doesNotContain("level=");
+        assertThat(lab.compose(crictl + "inspect " + id)).startsWith("{").contains("67108864");
+    }
+
+    @Test
     void aLimitReachesTheKernel() {
         String files = "/sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes";
         assertThat(lab.tools().run(pods.kubectl("exec second -- cat " + files)).output())
