@@ -72,6 +72,7 @@ services:
       - up
       - --external-workers=worker-1,worker-2
       - --advertise-address=control-plane
+      - --addons=${ADDONS:-}
       - --bind-address=0.0.0.0
       - --san=${SAN:-}
       - --apiserver-port=${APISERVER_PORT:-6443}
@@ -125,6 +126,7 @@ services:
         kubectl logs deployment/web
       NOTE: |
         With kubectl and etcdctl of your own, begin with: . ./jarnetes-data/jarnetes.env
+        For kubectl top, NetworkPolicies, Ingresses and LoadBalancer Services, start with ADDONS=all.
       SETTLE_SECONDS: 1
 
   # docker compose run --rm tools

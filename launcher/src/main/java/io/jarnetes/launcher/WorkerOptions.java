@@ -1,5 +1,6 @@
 package io.jarnetes.launcher;
 
+import io.jarnetes.launcher.workers.Addon;
 import io.jarnetes.launcher.workers.Worker;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
  * @param containers the number of workers to start in Docker, which are named from worker-1 on
  * @param image of the containers; empty for our own, which is built if it is missing
  * @param isolated whether the containers' network has no way out
+ * @param addons as {@code up --addons} takes them
  */
 public record WorkerOptions(
         String host,
@@ -22,7 +24,8 @@ public record WorkerOptions(
         List<String> external,
         int containers,
         String image,
-        boolean isolated) {
+        boolean isolated,
+        List<String> addons) {
 
     /** No real workers. */
     public static final WorkerOptions NONE = inDocker(0);
@@ -32,6 +35,18 @@ public record WorkerOptions(
 
     public WorkerOptions {
         external = List.copyOf(external);
+        addons = Addon.parse(addons).stream().map(Addon::text).toList();
+    }
+
+    /** Without add-ons. */
+    public WorkerOptions(
+            String host,
+            String address,
+            List<String> external,
+            int containers,
+            String image,
+            boolean isolated) {
+        this(host, address, external, containers, image, isolated, List.of());
     }
 
     /** As {@code up --workers}. */
@@ -46,7 +61,12 @@ public record WorkerOptions(
 
     /** The same options with the API server at this address. */
     public WorkerOptions at(String gateway) {
-        return new WorkerOptions(gateway, gateway, external, containers, image, isolated);
+        return new WorkerOptions(gateway, gateway, external, containers, image, isolated, addons);
+    }
+
+    /** The same options with these add-ons instead. */
+    public WorkerOptions withAddons(List<String> names) {
+        return new WorkerOptions(host, address, external, containers, image, isolated, names);
     }
 
     /** The workers in Docker. */

@@ -74,6 +74,8 @@ class WorkerSetupTest {
                     --workers=1 --print-commands | only a start writes the files
                     --worker-image=mine | need --workers
                     --isolate-workers | need --workers
+                    --addons=ingress | --addons needs real workers
+                    --workers=1 --addons=ingress,dashboard | --addons dashboard: choose from metrics-server,
                     --external-workers=pi | needs --advertise-address
                     --advertise-address=127.0.0.1 | that other machines can reach
                     --advertise-address=0.0.0.0 | that other machines can reach
@@ -132,6 +134,23 @@ class WorkerSetupTest {
                 .doesNotContain("node-0");
         assertThat(Commands.run(new PkiCommand(), "renew", dir.resolve("pki").toString()).output())
                 .contains("apiserver-kubelet-client", "front-proxy-client");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    ingress | ingress,load-balancer | metrics-server,network-policy
+                    all | metrics-server,network-policy,ingress,load-balancer | none
+                    none | '' | metrics-server,network-policy,ingress,load-balancer
+                    """)
+    void addonsAreRememberedAndTheOthersAreMissing(String word, String running, String missing)
+            throws Exception {
+        UpOptions options = external("192.0.2.1");
+        prepare(options.withWorkers(options.workers().withAddons(List.of(word))));
+        assertThat(up("--print-commands --bind-address=0.0.0.0").split("[\\s']"))
+                .contains("--addons=" + running, "--missing-addons=" + missing);
     }
 
     @Test

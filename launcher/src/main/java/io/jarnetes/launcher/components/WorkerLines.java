@@ -32,7 +32,9 @@ record WorkerLines(WorkerOptions workers, WorkerFiles files, Path pki) {
 
     /** The API server warns of objects that need one of these. */
     List<String> missingAddons() {
-        return MissingAddons.NAMES;
+        List<String> missing = new ArrayList<>(MissingAddons.NAMES);
+        missing.removeAll(workers.addons());
+        return missing.isEmpty() ? List.of(MissingAddons.NONE) : missing;
     }
 
     /** The controller manager's arguments, with those for workers if there are any. */
@@ -53,6 +55,7 @@ record WorkerLines(WorkerOptions workers, WorkerFiles files, Path pki) {
                 List.of(
                         "--kubeconfig=" + pki.resolve("admin.kubeconfig"),
                         "--join-dir=" + files.join(),
-                        "--workers=" + String.join(",", known)));
+                        "--workers=" + String.join(",", known),
+                        "--addons=" + String.join(",", workers.addons())));
     }
 }

@@ -51,6 +51,7 @@ public final class Remembered {
     private static final String WORKERS = "workers";
     private static final String WORKER_IMAGE = "worker-image";
     private static final String ISOLATE_WORKERS = "isolate-workers";
+    private static final String ADDONS = "addons";
 
     private final Path dir;
     private final boolean exists;
@@ -153,7 +154,8 @@ public final class Remembered {
                 words(EXTERNAL_WORKERS),
                 number(WORKERS, 0),
                 values.getProperty(WORKER_IMAGE, ""),
-                Boolean.parseBoolean(values.getProperty(ISOLATE_WORKERS)));
+                Boolean.parseBoolean(values.getProperty(ISOLATE_WORKERS)),
+                words(ADDONS));
     }
 
     private void setWorkers(WorkerOptions workers) {
@@ -163,6 +165,7 @@ public final class Remembered {
         values.setProperty(WORKERS, String.valueOf(workers.containers()));
         values.setProperty(WORKER_IMAGE, workers.image());
         values.setProperty(ISOLATE_WORKERS, String.valueOf(workers.isolated()));
+        values.setProperty(ADDONS, String.join(",", workers.addons()));
     }
 
     private List<String> words(String key) {

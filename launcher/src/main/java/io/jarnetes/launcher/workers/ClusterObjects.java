@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -42,28 +41,37 @@ final class ClusterObjects {
                         "DNS", CommandLines.DNS_ADDRESS,
                         "VERSION", client.get("/version").path("gitVersion").asString());
         for (KubeObject object : read("joining.yaml", values)) {
-            String path = resource(object).path(object) + "?fieldManager=jarnetes&force=true";
-            client.patch(path, ApiClient.Patch.APPLY, object.tree());
+            apply(client, resource(object).path(object), object.tree());
         }
         for (KubeObject object : read("defaults.yaml", values)) {
-            if (client.find(resource(object), object.namespace(), object.name()).isEmpty()) {
-                client.create(resource(object), object.namespace(), object.copy());
-            }
+            createIfMissing(client, object);
         }
     }
 
-    private static List<KubeObject> read(String file, Map<String, String> values)
-            throws IOException {
+    static void apply(ApiClient client, String path, ObjectNode object) {
+        client.patch(path + "?fieldManager=jarnetes&force=true", ApiClient.Patch.APPLY, object);
+    }
+
+    static void createIfMissing(ApiClient client, KubeObject object) {
+        if (client.find(resource(object), object.namespace(), object.name()).isEmpty()) {
+            client.create(resource(object), object.namespace(), object.copy());
+        }
+    }
+
+    static List<KubeObject> read(String file, Map<String, String> values) throws IOException {
         String text = text(file);
         for (Map.Entry<String, String> value : values.entrySet()) {
             text = text.replace("${" + value.getKey() + "}", value.getValue());
         }
         List<KubeObject> objects = new ArrayList<>();
         for (String document : text.split("(?m)^---$", -1)) {
-            JsonNode tree = Yaml.read(document.getBytes(StandardCharsets.UTF_8)).tree();
-            objects.add(KubeObject.of((ObjectNode) tree));
+            objects.add(parse(document));
         }
         return objects;
+    }
+
+    static KubeObject parse(String yaml) throws IOException {
+        return KubeObject.of((ObjectNode) Yaml.read(yaml.getBytes(StandardCharsets.UTF_8)).tree());
     }
 
     private static String text(String file) throws IOException {
@@ -74,9 +82,10 @@ final class ClusterObjects {
     }
 
     /** All kinds in the manifests have the version v1 and a regular plural. */
-    private static Resource resource(KubeObject object) {
+    static Resource resource(KubeObject object) {
         String group = object.apiVersion().replaceFirst("/?v1$", "");
-        String plural = object.kind().toLowerCase(Locale.ROOT) + "s";
+        String plural =
+                object.kind().toLowerCase(Locale.ROOT) + (object.kind().endsWith("s") ? "es" : "s");
         return new Resource(group, "v1", plural, object.kind(), !object.namespace().isEmpty());
     }
 

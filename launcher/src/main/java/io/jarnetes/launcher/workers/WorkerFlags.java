@@ -25,6 +25,7 @@ public final class WorkerFlags {
     private final Flag<Boolean> isolated;
     private final Flag<String> advertise;
     private final Flag<List<String>> external;
+    private final Flag<List<String>> addons;
 
     public WorkerFlags(OwnFlags flags) {
         containers =
@@ -57,6 +58,9 @@ public final class WorkerFlags {
                         List.of(),
                         "Workers that you start yourself, as NAME=ADDRESS or as a NAME that"
                                 + " resolves; their serving certificates are approved.");
+        addons =
+                flags.strings(
+                        "addons", List.of(), "Add-ons for real workers: " + Addon.choices() + ".");
     }
 
     /**
@@ -66,7 +70,9 @@ public final class WorkerFlags {
         List<String> others = OwnCommand.chosen(external, before.external());
         others.forEach(Worker::parse);
         int number = OwnCommand.chosen(containers, before.containers());
-        return number > 0 ? inDocker(number, others, before) : elsewhere(others, before);
+        WorkerOptions workers =
+                number > 0 ? inDocker(number, others, before) : elsewhere(others, before);
+        return workers.withAddons(OwnCommand.chosen(addons, before.addons()));
     }
 
     private WorkerOptions inDocker(int number, List<String> others, WorkerOptions before) {

@@ -26,6 +26,10 @@ public final class WorkerRules {
                                     options.dataDir(), kind(remembered.workers()), kind(workers)));
         }
         if (!workers.enabled()) {
+            if (!workers.addons().isEmpty()) {
+                throw new UserException(
+                        "--addons needs real workers, such as --workers 2, because simulated nodes run no Pods");
+            }
             return;
         }
         if (options.nodes() > 0) {

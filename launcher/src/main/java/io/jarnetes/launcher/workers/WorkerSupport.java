@@ -16,6 +16,7 @@ import io.jarnetes.pki.JoinFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 
@@ -33,9 +34,10 @@ public final class WorkerSupport extends OwnCommand {
     private static final String USAGE =
             """
             Usage: jarnetes worker-support --kubeconfig FILE --join-dir DIR [--workers NAME=ADDRESS,...]
+                                           [--addons NAME,...]
 
-            A component of `up` for real workers. It creates the bootstrap token, roles and CoreDNS,
-            approves the workers' serving certificates, and provisions volumes.
+            A component of `up` for real workers. It creates the bootstrap token, roles, CoreDNS and
+            add-ons, approves the workers' serving certificates, and provisions volumes.
             """;
 
     private static final long PAUSE_NANOS = 250_000_000;
@@ -46,6 +48,8 @@ public final class WorkerSupport extends OwnCommand {
             flags.string("join-dir", "", "The folder `join` of the data directory.");
     private final Flag<List<String>> workers =
             flags.strings("workers", List.of(), "Workers whose serving certificates are approved.");
+    private final Flag<List<String>> addons =
+            flags.strings("addons", List.of(), "Add-ons to install; the others are removed.");
 
     public WorkerSupport() {
         super(NAME, USAGE);
@@ -58,6 +62,8 @@ public final class WorkerSupport extends OwnCommand {
             throw new UserException("`worker-support` needs --kubeconfig and --join-dir");
         }
         List<Worker> known = workers.get().stream().map(Worker::parse).toList();
+        Set<Addon> wanted = Addon.parse(addons.get());
+        JoinFiles join = new JoinFiles(Path.of(joinDir.get()));
         Log log = new KlogLog(invocation.err(), false, 0, "workers.go:1");
         KubeConfig config = KubeConfig.load(Path.of(kubeconfig.get()), log);
         CompletableFuture<Void> failed = new CompletableFuture<>();
@@ -66,30 +72,40 @@ public final class WorkerSupport extends OwnCommand {
         try (ApiClient client = ApiClient.connect(config, NAME);
                 ServingApprover approver =
                         new ServingApprover(client, known, time, log, supervisor);
+                LoadBalancers balancers = new LoadBalancers(client, time, log, supervisor);
                 VolumeProvisioner volumes =
                         VolumeProvisioner.forWorkers(config, time, log, supervisor)) {
-            if (install(client, invocation.stop(), log)) {
+            CompletableFuture<?> end = CompletableFuture.anyOf(failed, invocation.stop());
+            if (retry("the cluster", () -> ClusterObjects.install(client, join), end, log)) {
+                log.info("Workers can join");
                 approver.start();
                 volumes.start();
-                CompletableFuture.anyOf(failed, invocation.stop()).join();
+                if (wanted.contains(Addon.LOAD_BALANCER)) {
+                    balancers.start();
+                }
+                retry("the add-ons", () -> new AddonObjects(client).install(wanted), end, log);
             }
+            end.join();
         }
         return 0;
     }
 
+    private interface Setup {
+        void run() throws IOException;
+    }
+
     /** Tries until it has succeeded; returns false if it is stopped before. */
-    private boolean install(ApiClient client, CompletableFuture<Void> stop, Log log)
+    private static boolean retry(String what, Setup setup, CompletableFuture<?> stop, Log log)
             throws IOException {
         String lastError = "";
         while (!stop.isDone()) {
             try {
-                ClusterObjects.install(client, new JoinFiles(Path.of(joinDir.get())));
-                log.info("Workers can join");
+                setup.run();
                 return true;
             } catch (ApiException e) {
                 if (!lastError.equals(e.getMessage())) {
                     lastError = String.valueOf(e.getMessage());
-                    log.info("Can't set the cluster up yet", "err", lastError);
+                    log.info("Can't set " + what + " up yet", "err", lastError);
                 }
                 LockSupport.parkNanos(PAUSE_NANOS);
             }

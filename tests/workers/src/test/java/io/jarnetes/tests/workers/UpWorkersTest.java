@@ -70,13 +70,14 @@ class UpWorkersTest {
 
     @Test
     void podsRunAndOutliveTheControlPlane() throws Exception {
-        Jar first = up("--workers=2", "--members=1", "--isolate-workers");
+        Jar first = up("--workers=2", "--members=1", "--isolate-workers", "--addons=load-balancer");
         cluster = first.output().replaceFirst("(?s).*io.jarnetes.cluster=([-\\w]+).*", "$1");
         tools.ok("kubectl apply --validate=false -f src/test/testdata/up-workers.yaml");
         statusAndLogsShowTheWorkers();
         anonymousClientsReadOnlyClusterInfo();
         aLoadedImageReachesAServiceOnTheOtherWorker();
         tools.until(nodePort(2), ONE_START::equals);
+        tools.until(balancer(), ONE_START::equals);
         // Twice, because a second connection to the worker may resume the first one's TLS session.
         String proxy = "kubectl get --raw /api/v1/namespaces/default/services/web:80/proxy/";
         assertThat(tools.ok(proxy) + tools.ok(proxy)).isEqualTo(ONE_START.repeat(2));
@@ -85,6 +86,8 @@ class UpWorkersTest {
 
         Jar third = up("--workers=1");
         tools.until(nodePort(1), ONE_START.repeat(2)::equals);
+        tools.ok("kubectl delete node worker-2");
+        tools.until(balancer(), ONE_START.repeat(2)::equals);
         theFolderGoesWithItsClaim();
         third.kill();
         third.await(60);
@@ -177,6 +180,12 @@ class UpWorkersTest {
     private String list(String what) {
         return tools.ok(
                 "docker " + what + " --quiet --filter label=io.jarnetes.cluster=" + cluster);
+    }
+
+    private String balancer() {
+        return CURL
+                + tools.until(
+                        "kubectl get service web -o jsonpath={..ip}", ip -> ip.matches("[0-9.]+"));
     }
 
     private String nodePort(int worker) {
