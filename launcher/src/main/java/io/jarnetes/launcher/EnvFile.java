@@ -1,5 +1,6 @@
 package io.jarnetes.launcher;
 
+import io.jarnetes.etcd.ctl.etcdctl.session.UpVariables;
 import io.jarnetes.text.Shell;
 import java.nio.file.Path;
 import java.util.function.Function;
@@ -44,6 +45,7 @@ final class EnvFile {
             line(text, "ETCDCTL_CERT", word.apply(cluster.pki().certificate(client)));
             line(text, "ETCDCTL_KEY", word.apply(cluster.pki().key(client)));
         }
+        line(text, UpVariables.DEFAULTS, Shell.quoted("true"));
         return text.toString();
     }
 

@@ -92,7 +92,8 @@ class UpFlagsTest {
                             "export ETCDCTL_ENDPOINTS",
                             "export ETCDCTL_CACERT",
                             "export ETCDCTL_CERT",
-                            "export ETCDCTL_KEY");
+                            "export ETCDCTL_KEY",
+                            "export JARNETES_ETCDCTL_DEFAULTS");
             jar.awaitOutput("\n  . " + data.resolve("jarnetes.env") + "\n");
         }
     }

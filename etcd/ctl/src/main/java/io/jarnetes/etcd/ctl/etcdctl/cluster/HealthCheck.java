@@ -37,7 +37,8 @@ final class HealthCheck {
         }
     }
 
-    private static String read(Client client, Deadline deadline) {
+    /** Returns the error of a read that needs a quorum; empty if there is none. */
+    static String read(Client client, Deadline deadline) {
         try {
             client.call(
                     Methods.range(),

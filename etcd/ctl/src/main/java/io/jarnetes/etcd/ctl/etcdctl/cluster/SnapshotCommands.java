@@ -6,6 +6,7 @@ import io.jarnetes.etcd.ctl.command.Command;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
+import io.jarnetes.etcd.ctl.etcdctl.session.UpVariables;
 import io.jarnetes.etcd.ctl.etcdutl.SnapshotFiles;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.text.Bytes;
@@ -73,25 +74,32 @@ public final class SnapshotCommands {
                 throw Session.badArguments(
                         "snapshot save expects one argument" + (tool.at35() ? "" : " <filename>"));
             }
-            List<String> endpoints = session.config().endpoints();
-            if (endpoints.size() != 1) {
-                throw new ExitException(
-                        ExitException.INTERRUPTED,
-                        "snapshot must be requested to one selected node, not multiple ["
-                                + String.join(" ", endpoints)
-                                + "]");
-            }
+            String endpoint =
+                    UpVariables.areSet(tool) ? BestMember.of(session) : onlyEndpoint(session);
             Deadline deadline =
                     session.globals().commandTimeout.changed()
                             ? session.deadline()
                             : Deadline.NEVER;
             String version =
-                    new SnapshotSave(session, Path.of(Bytes.text(args.getFirst()))).run(deadline);
+                    new SnapshotSave(session, endpoint, Path.of(Bytes.text(args.getFirst())))
+                            .run(deadline);
             tool.out().println("Snapshot saved at " + args.getFirst());
             if (!version.isEmpty() && !tool.at35()) {
                 tool.out().println("Server version " + version);
             }
         });
+    }
+
+    private static String onlyEndpoint(Session session) {
+        List<String> endpoints = session.config().endpoints();
+        if (endpoints.size() != 1) {
+            throw new ExitException(
+                    ExitException.INTERRUPTED,
+                    "snapshot must be requested to one selected node, not multiple ["
+                            + String.join(" ", endpoints)
+                            + "]");
+        }
+        return endpoints.getFirst();
     }
 
     private static void moved(Tool tool, String command) {

@@ -33,12 +33,14 @@ final class SnapshotSave {
     private static final int HASH_BYTES = 32;
 
     private final Session session;
+    private final String endpoint;
     private final Path file;
     private final Path part;
     private String version = "";
     private long size;
 
-    SnapshotSave(Session session, Path file) {
+    SnapshotSave(Session session, String endpoint, Path file) {
+        this.endpoint = endpoint;
         this.session = session;
         this.file = file;
         this.part = Path.of(file + ".part");
@@ -46,18 +48,18 @@ final class SnapshotSave {
 
     /** Returns the storage version of the member, which is empty before 3.6. */
     String run(Deadline deadline) {
-        String endpoint = session.config().endpoints().getFirst();
-        try (Client client = session.client(session.config(), "client")) {
+        try (Client client =
+                session.client(session.config().withEndpoints(List.of(endpoint)), "client")) {
             FileChannel out = open();
             try (out) {
                 log(83, 65, "created temporary db file", "path", part);
                 long began = System.nanoTime();
-                fetch(client, out, endpoint, deadline);
+                fetch(client, out, deadline);
                 if (size % SECTOR_BYTES != HASH_BYTES) {
                     throw failed("sha256 checksum not found [bytes: " + size + "]");
                 }
                 out.force(true);
-                fetched(endpoint, Duration.ofNanos(System.nanoTime() - began));
+                fetched(Duration.ofNanos(System.nanoTime() - began));
             }
             Platform.current().rename(part, file);
             log(121, 97, "saved", "path", file);
@@ -90,8 +92,7 @@ final class SnapshotSave {
         }
     }
 
-    private void fetch(Client client, FileChannel out, String endpoint, Deadline deadline)
-            throws IOException {
+    private void fetch(Client client, FileChannel out, Deadline deadline) throws IOException {
         Progress progress = new Progress(session.tool(), true);
         try (BlockingCall call = client.stream("Maintenance/Snapshot", false, deadline, deadline)) {
             call.send(SnapshotRequest.getDefaultInstance().toByteArray(), true);
@@ -115,7 +116,7 @@ final class SnapshotSave {
         }
     }
 
-    private void fetched(String endpoint, Duration took) {
+    private void fetched(Duration took) {
         List<Object> pairs = new ArrayList<>(List.of("endpoint", endpoint));
         pairs.addAll(List.of("size", Humanize.bytes(size)));
         boolean at35 = session.tool().at35();

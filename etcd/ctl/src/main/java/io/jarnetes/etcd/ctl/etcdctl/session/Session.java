@@ -163,7 +163,9 @@ public final class Session {
             tool.stop().closeAtEnd(client);
             return client;
         } catch (TlsException e) {
-            throw new ExitException(ExitException.BAD_ARGS, Bytes.of("" + e.getMessage()), e);
+            String error = "" + e.getMessage();
+            throw new ExitException(
+                    ExitException.BAD_ARGS, Bytes.of(error + UpVariables.hint(tool, error)), e);
         } catch (ClientException e) {
             throw new ExitException(ExitException.BAD_CONNECTION, Bytes.of(e.text()), e);
         }

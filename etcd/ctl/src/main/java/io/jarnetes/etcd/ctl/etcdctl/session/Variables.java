@@ -16,7 +16,8 @@ import java.util.TreeMap;
 
 /**
  * Reads {@code ETCDCTL_*}, a variable for each global flag. It is an error to give both the flag
- * and its variable; a variable without a flag only causes a warning.
+ * and its variable, except for {@link UpVariables}; a variable without a flag only causes a
+ * warning.
  */
 final class Variables {
     private static final String PREFIX = "ETCDCTL_";
@@ -50,7 +51,7 @@ final class Variables {
             String name = name(flag);
             String value = tool.env().getOrDefault(name, "");
             if (flag.changed()) {
-                shadowed.add(name);
+                (UpVariables.areSet(tool) ? used : shadowed).add(name);
             } else if (!value.isEmpty()) {
                 used.add(name);
                 try {

@@ -1,0 +1,87 @@
+package io.jarnetes.etcd.ctl.etcdctl.cluster;
+
+import io.jarnetes.base.Load;
+import io.jarnetes.etcd.ctl.client.Client;
+import io.jarnetes.etcd.ctl.client.ClientConfig;
+import io.jarnetes.etcd.ctl.client.ClientLog;
+import io.jarnetes.etcd.ctl.command.ExitException;
+import io.jarnetes.etcd.ctl.etcdctl.session.Methods;
+import io.jarnetes.etcd.ctl.etcdctl.session.Session;
+import io.jarnetes.etcd.ctl.rpc.Deadline;
+import io.jarnetes.etcd.ctl.text.Bytes;
+import io.jarnetes.etcd.proto.etcdserverpb.StatusRequest;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+
+/** Chooses the endpoint for a snapshot. All are asked at once, because some may be stopped. */
+final class BestMember {
+
+    private final ClientConfig config;
+    private final Duration limit;
+    private final Map<String, Long> revisions = new ConcurrentHashMap<>();
+
+    private BestMember(Session session) {
+        config = session.config();
+        limit = Load.stretch(session.globals().commandTimeout.get());
+    }
+
+    /** A member that has all confirmed writes; without a quorum, the one that has the most. */
+    static String of(Session session) {
+        // Reports wrong flags and files.
+        session.client().close();
+        BestMember members = new BestMember(session);
+        try {
+            return Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory())
+                    .invokeAny(members.config.endpoints().stream().map(members::check).toList());
+        } catch (ExecutionException e) {
+            String best =
+                    members.revisions.entrySet().stream()
+                            .max(Map.Entry.comparingByValue())
+                            .orElseThrow(() ->
+                                    new ExitException(
+                                            ExitException.INTERRUPTED,
+                                            "no member answers: "
+                                                    + Bytes.of(
+                                                            String.valueOf(
+                                                                    Objects.requireNonNull(
+                                                                                    e.getCause())
+                                                                            .getMessage()))))
+                            .getKey();
+            session.tool()
+                    .err()
+                    .println("Warning: no quorum; the snapshot may lack the latest writes");
+            return best;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ExitException(ExitException.INTERRUPTED);
+        }
+    }
+
+    private Callable<String> check(String endpoint) {
+        return () -> {
+            ClientLog silent = new ClientLog(OutputStream.nullOutputStream(), false, "");
+            try (Client client = new Client(config.withEndpoints(List.of(endpoint)), silent)) {
+                revisions.put(
+                        endpoint,
+                        client.call(
+                                        Methods.status(),
+                                        StatusRequest.getDefaultInstance(),
+                                        Deadline.forServer(limit))
+                                .getHeader()
+                                .getRevision());
+                String error = HealthCheck.read(client, Deadline.forServer(limit));
+                if (!error.isEmpty()) {
+                    throw new ExitException(error);
+                }
+                return endpoint;
+            }
+        };
+    }
+}
