@@ -1,5 +1,5 @@
 # The image `jarnetes`, compiled from the sources: our programs with a Java runtime of their own, and
-# the tools that the lessons use. Everything else comes from Debian, for the architecture of the base
+# the tools that the lessons use. All but kubectl come from Debian, for the architecture of the base
 # image. docs/guide/docker.md says how to use it.
 #
 # Docker's classic builder and Podman must build it too, so it has no --mount, SHELL or heredoc.
@@ -40,13 +40,16 @@ FROM ${JARNETES_BASE}
 COPY --from=sources /authorities /usr/local/share/ca-certificates
 RUN apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
-      ca-certificates curl docker-cli jq kubectl less nano openssl procps socat \
+      bash-completion ca-certificates curl docker-cli jq less nano openssl procps socat vim-tiny \
  && rm -rf /var/lib/apt/lists/* /var/cache/apt/*
+COPY --from=sources /lab/install-kubectl /opt/lab/
+RUN /opt/lab/install-kubectl
 COPY --from=build /opt/jarnetes /opt/jarnetes
 COPY --from=sources /lab /opt/lab
 # A member without a volume writes to one of these folders, whichever user it runs as.
 RUN for program in /opt/jarnetes/bin/*; do ln -s /opt/lab/start "/usr/local/bin/${program##*/}"; done \
  && ln -s /opt/lab/helm /opt/lab/member /usr/bin/kubectl /usr/local/bin/ && ln -s /opt/lab/health /opt/lab/start /opt/ \
+ && ln -s /usr/bin/kubectl /usr/local/bin/k && ln -s /usr/bin/vi /usr/local/bin/vim \
  && mkdir -p -m 1777 /data /etcd-data /etcd_data /var/lib/etcd && mkdir /var/lib/kubernetes
 WORKDIR /data
 # The limits are for a busy laptop: a program has ten minutes to start, and must then fail for a

@@ -6,7 +6,7 @@ import io.jarnetes.tests.support.labs.Containers;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The ways through {@code etcd-pod} and {@code helm} that lesson 15 doesn't take. */
+/** The ways through the image's scripts that the lessons don't take. */
 @Tag("containers")
 class ImageScriptsTest {
 
@@ -55,6 +55,39 @@ class ImageScriptsTest {
                         """);
         assertThat(output.lines().filter(line -> !line.contains("downloading")))
                 .containsExactly("helm: the download has a wrong checksum", "second", "third");
+    }
+
+    @Test
+    void kubectlIsInstalledOnlyWithTheRightChecksum() {
+        String output =
+                inTheImage(
+                        """
+                        rm -f /opt/kubectl /usr/bin/kubectl; mkdir -p kubernetes/client/bin
+                        cp /bin/echo kubernetes/client/bin/kubectl && tar -czf /tmp/archive kubernetes
+                        curl() { while [ $1 != --output ]; do shift; done; cp /tmp/archive $2; }; export -f curl
+                        /opt/lab/install-kubectl; [ ! -e /usr/bin/kubectl ] || exit 1
+                        sed -i "s/checksum=[0-9a-f]\\+/checksum=$(sha512sum /tmp/archive | cut -c-128)/" /opt/lab/install-kubectl
+                        /opt/lab/install-kubectl; k installed
+                        """);
+
+        assertThat(output).contains("has a wrong checksum\ninstalled");
+    }
+
+    @Test
+    void theShellHasTheToolsOfTheExams() {
+        String output =
+                inTheImage(
+                        """
+                        mkdir /lab
+                        FORWARD=8=127.0.0.1:9 /opt/lab/tools bash -ic '
+                          COMP_LINE="k rollo" COMP_POINT=7 COMP_WORDS=(k rollo) COMP_CWORD=1
+                          complete -p k; __start_kubectl; echo "completed: ${COMPREPLY[*]}"
+                          vi --version | head -n 1; k version --client'
+                        """);
+
+        assertThat(output)
+                .contains("__start_kubectl k", "completed: rollout", "VIM - Vi IMproved")
+                .containsAnyOf("Client Version: v1.36.", "it has Debian's older kubectl");
     }
 
     @Test
