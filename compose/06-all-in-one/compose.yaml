@@ -15,14 +15,16 @@ services:
     <<: *jarnetes
     container_name: jarnetes
     labels: [io.jarnetes.console]
-    command:
-      - up
-      - --bind-address=0.0.0.0
-      - --san=${SAN:-}
-      - --apiserver-port=${APISERVER_PORT:-6443}
-      - --etcd-client-ports=${ETCD_1_PORT:-2379},${ETCD_2_PORT:-22379},${ETCD_3_PORT:-32379}
-      - --console=${CONSOLE:-on}
-      - --data-dir=/data/jarnetes-data
+    # UP_FLAGS has more flags. They find the files of this folder in /lab.
+    command: >-
+      up
+      --bind-address=0.0.0.0
+      "--san=${SAN:-}"
+      --apiserver-port=${APISERVER_PORT:-6443}
+      --etcd-client-ports=${ETCD_1_PORT:-2379},${ETCD_2_PORT:-22379},${ETCD_3_PORT:-32379}
+      --console=${CONSOLE:-on}
+      --data-dir=/data/jarnetes-data
+      ${UP_FLAGS:-}
     environment:
       JARNETES_LAB: "true"
       # A folder that you have named yourself is never emptied.
@@ -70,6 +72,9 @@ services:
         ${ETCD_1_PORT:-2379}=jarnetes:${ETCD_1_PORT:-2379}
         ${ETCD_2_PORT:-22379}=jarnetes:${ETCD_2_PORT:-22379}
         ${ETCD_3_PORT:-32379}=jarnetes:${ETCD_3_PORT:-32379}
+      JARNETES_DATA_DIR: /data/jarnetes-data
+      JARNETES_UP_HOST: jarnetes
+      JARNETES_ETCDCTL_DEFAULTS: "true"
       CONSOLE_TOKEN_FILE: /data/jarnetes-data/console.token
       KUBECONFIG: /data/jarnetes-data/pki/admin.kubeconfig
       ETCDCTL_ENDPOINTS: https://127.0.0.1:${ETCD_1_PORT:-2379},https://127.0.0.1:${ETCD_2_PORT:-22379},https://127.0.0.1:${ETCD_3_PORT:-32379}

@@ -68,17 +68,19 @@ services:
     depends_on:
       network: {condition: service_started, restart: true}
     cpu_shares: 4096
-    command:
-      - up
-      - --external-workers=worker-1,worker-2
-      - --advertise-address=control-plane
-      - --addons=${ADDONS:-}
-      - --bind-address=0.0.0.0
-      - --san=${SAN:-}
-      - --apiserver-port=${APISERVER_PORT:-6443}
-      - --etcd-client-ports=${ETCD_1_PORT:-2379},${ETCD_2_PORT:-22379},${ETCD_3_PORT:-32379}
-      - --console=${CONSOLE:-on}
-      - --data-dir=/data/jarnetes-data
+    # UP_FLAGS has more flags. They find the files of this folder in /lab.
+    command: >-
+      up
+      --external-workers=worker-1,worker-2
+      --advertise-address=control-plane
+      "--addons=${ADDONS:-}"
+      --bind-address=0.0.0.0
+      "--san=${SAN:-}"
+      --apiserver-port=${APISERVER_PORT:-6443}
+      --etcd-client-ports=${ETCD_1_PORT:-2379},${ETCD_2_PORT:-22379},${ETCD_3_PORT:-32379}
+      --console=${CONSOLE:-on}
+      --data-dir=/data/jarnetes-data
+      ${UP_FLAGS:-}
     environment:
       JARNETES_LAB: "true"
       JARNETES_CONTAINER: ${COMPOSE_PROJECT_NAME}-control-plane-1
@@ -144,6 +146,9 @@ services:
         ${ETCD_3_PORT:-32379}=control-plane:${ETCD_3_PORT:-32379}
         ${NODE_PORT:-30080}=worker-1:30080
       JARNETES_CLUSTER: ${COMPOSE_PROJECT_NAME}
+      JARNETES_DATA_DIR: /lab/jarnetes-data
+      JARNETES_UP_HOST: control-plane
+      JARNETES_ETCDCTL_DEFAULTS: "true"
       CONSOLE_TOKEN_FILE: /lab/jarnetes-data/console.token
       KUBECONFIG: /lab/jarnetes-data/pki/admin.kubeconfig
       ETCDCTL_ENDPOINTS: https://127.0.0.1:${ETCD_1_PORT:-2379},https://127.0.0.1:${ETCD_2_PORT:-22379},https://127.0.0.1:${ETCD_3_PORT:-32379}

@@ -7,15 +7,21 @@ import io.jarnetes.launcher.components.CommandLines;
 import io.jarnetes.launcher.components.Component;
 import io.jarnetes.launcher.components.Components;
 import io.jarnetes.launcher.components.EtcdMembers;
+import io.jarnetes.launcher.components.Switches;
 import io.jarnetes.launcher.console.UpConsole;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.StatusFile;
 import io.jarnetes.launcher.docker.DockerWorkers;
+import io.jarnetes.launcher.faults.Controls;
 import io.jarnetes.launcher.health.ApiProbe;
 import io.jarnetes.launcher.health.EtcdProbe;
 import io.jarnetes.launcher.health.Readiness;
 import io.jarnetes.launcher.network.Machine;
+import io.jarnetes.launcher.restore.OneCluster;
+import io.jarnetes.launcher.restore.SavedCluster;
+import io.jarnetes.launcher.restore.Staging;
+import io.jarnetes.launcher.restore.Swap;
 import io.jarnetes.launcher.snapshots.Snapshots;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
@@ -29,6 +35,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -70,6 +77,8 @@ public final class ControlPlane implements AutoCloseable {
     private final List<Program> running = new CopyOnWriteArrayList<>();
     private final DockerWorkers workers;
     private final Components components;
+    private final Switches switches;
+    private final OneCluster oneCluster;
     private @Nullable Snapshots snapshots;
     private @Nullable UpConsole console;
 
@@ -91,6 +100,8 @@ public final class ControlPlane implements AutoCloseable {
         this.components =
                 new Components(
                         workers.addTo(lines.all()), this::launch, progress::notice, this::record);
+        this.oneCluster = new OneCluster(directory.path(), lines.peerUrls());
+        this.switches = new Switches(components, lines, progress::notice);
     }
 
     /**
@@ -101,13 +112,18 @@ public final class ControlPlane implements AutoCloseable {
      */
     public static ControlPlane start(UpOptions options, Progress progress) {
         boolean inLab = LabContainer.isIndicatedBy(System.getenv());
-        return start(options, inLab, null, progress, new CompletableFuture<>());
+        return start(options, inLab, null, null, progress, new CompletableFuture<>());
     }
 
-    /** Starts everything, but returns early, without being ready, once {@code stop} completes. */
+    /**
+     * Starts everything, but returns early, without being ready, once {@code stop} completes.
+     *
+     * @param from the data of a new cluster, which is closed when it has been copied; null for none
+     */
     static ControlPlane start(
             UpOptions options,
             boolean inLab,
+            @Nullable SavedCluster from,
             @Nullable UpConsole console,
             Progress progress,
             CompletableFuture<Void> stop) {
@@ -116,9 +132,21 @@ public final class ControlPlane implements AutoCloseable {
         DockerWorkers workers = new DockerWorkers(directory.path());
         try {
             directory.check(options);
+            Staging.cleanUp(directory.path());
             UpOptions placed =
                     options.withWorkers(workers.prepare(options.workers(), progress, stop));
-            ControlPlane cluster = prepare(directory, placed, workers, inLab, progress);
+            if (from != null) {
+                directory.adopt(from.identity(), placed.nodes());
+            }
+            ControlPlane cluster = place(directory, placed, workers, inLab, progress);
+            if (from != null) {
+                try (from) {
+                    from.fill(directory.path());
+                }
+                progress.notice(
+                        "copied the saved cluster; certificates and tokens that it has issued aren't valid here");
+            }
+            cluster.completeFiles();
             cluster.console = console;
             try {
                 cluster.run(stop);
@@ -138,11 +166,18 @@ public final class ControlPlane implements AutoCloseable {
     /** Fills a data directory with everything that the components need, without starting them. */
     static ControlPlane prepare(DataDirectory directory, UpOptions options) {
         directory.check(options);
-        return prepare(
-                directory, options, new DockerWorkers(directory.path()), false, Progress.silent());
+        ControlPlane cluster =
+                place(
+                        directory,
+                        options,
+                        new DockerWorkers(directory.path()),
+                        false,
+                        Progress.silent());
+        cluster.completeFiles();
+        return cluster;
     }
 
-    private static ControlPlane prepare(
+    private static ControlPlane place(
             DataDirectory directory,
             UpOptions options,
             DockerWorkers workers,
@@ -152,10 +187,20 @@ public final class ControlPlane implements AutoCloseable {
         directory.remember(options, ports, Machine.name());
         CommandLines lines =
                 new CommandLines(options, ports, directory.path(), directory.identity());
-        ControlPlane cluster =
-                new ControlPlane(directory, lines, options, workers, inLab, progress);
-        cluster.credentials.complete();
-        return cluster;
+        return new ControlPlane(directory, lines, options, workers, inLab, progress);
+    }
+
+    /** The members' data is checked meanwhile, so that the start doesn't wait for that. */
+    private void completeFiles() {
+        CompletableFuture<Void> checked =
+                CompletableFuture.runAsync(
+                        oneCluster::checkAll, task -> Thread.ofPlatform().daemon().start(task));
+        credentials.complete();
+        try {
+            checked.join();
+        } catch (CompletionException e) {
+            throw new UserException(Sentence.of(e), e);
+        }
     }
 
     /** See {@link LabContainer}. */
@@ -173,7 +218,7 @@ public final class ControlPlane implements AutoCloseable {
 
     private Component launch(CommandLines.Line line) {
         Map<String, Supplier<Program>> programs = Programs.all();
-        programs.put("etcd", () -> members.program(line.component()));
+        programs.put("etcd", () -> member(line.component()));
         programs.put("kube-apiserver", () -> new KubeApiserver(members.tap()));
         workers.program(line.component())
                 .ifPresent(worker -> programs.put(worker.name(), () -> worker));
@@ -183,9 +228,37 @@ public final class ControlPlane implements AutoCloseable {
         }
         Program started = program.get();
         running.add(started);
-        Component component = Component.start(line, started, directory.logs(), time);
+        Component component =
+                Component.start(switches.current(line), started, directory.logs(), time);
         component.ended().whenComplete((_, _) -> running.remove(started));
         return component;
+    }
+
+    /** The user may have replaced the data of a member while it was stopped. */
+    private Program member(String name) {
+        if (components.isOperating() && components.anyMemberRuns()) {
+            oneCluster.checkUnchanged(name);
+        } else if (components.isOperating()) {
+            new Swap(directory.path()).finish();
+            oneCluster.checkAll();
+        }
+        return members.program(
+                name,
+                () -> {
+                    if (components.isOperating()) {
+                        oneCluster.ended(name);
+                    }
+                });
+    }
+
+    private void restore(String staged, CompletableFuture<Void> stop) {
+        progress.notice("restarting on a restored snapshot");
+        members.liftFaults();
+        switches.restartAround(() -> new Swap(directory.path()).run(staged));
+        if (!awaitReady(stop, Progress.silent())) {
+            throw new UserException("the snapshot is restored, but the control plane was stopped");
+        }
+        progress.notice("ready again");
     }
 
     private void record(List<ComponentStatus> statuses) {
@@ -206,11 +279,14 @@ public final class ControlPlane implements AutoCloseable {
             throw new UserException("logs can't be written: " + Sentence.of(e), e);
         }
         components.startAll();
-        if (awaitReady(stop)) {
+        if (awaitReady(stop, progress)) {
             components.ready();
             credentials.remoteAccess().ifPresent(progress::notice);
             if (console != null) {
-                console.open(directory.path(), members, components, progress);
+                Controls controls =
+                        new Controls(
+                                members, components, switches, staged -> restore(staged, stop));
+                console.open(directory.path(), controls, progress);
             }
             directory.ready(EnvFile.text(this));
             // A temporary control plane makes the key only when its kubeconfig is asked for, so
@@ -221,7 +297,7 @@ public final class ControlPlane implements AutoCloseable {
         }
     }
 
-    private boolean awaitReady(CompletableFuture<Void> stop) {
+    private boolean awaitReady(CompletableFuture<Void> stop, Progress shown) {
         PkiDirectory pki = pki();
         try (ApiProbe api = ApiProbe.administrator(lines.apiserverUrl(), pki, ApiProbe.STARTING);
                 EtcdProbe etcd = new EtcdProbe(api, etcdEndpoints(), insecureEtcd() ? null : pki)) {
@@ -231,7 +307,7 @@ public final class ControlPlane implements AutoCloseable {
             over.thenRun(api::close);
             over.thenRun(etcd::close);
             Readiness readiness =
-                    new Readiness(api, etcd, options, lines, directory.identity(), progress);
+                    new Readiness(api, etcd, options, lines, directory.identity(), shown);
             // A start loads classes all along, however slow the machine is, but not for ever.
             ProgressTimeout timeout =
                     new ProgressTimeout(READY_LIMIT, () -> readiness.passed() + loadedClasses());
@@ -284,22 +360,22 @@ public final class ControlPlane implements AutoCloseable {
      * Stops one component and waits until it has ended. It stays stopped until {@link
      * #startComponent}, and all others go on.
      *
-     * @param name one of the names in {@link #components}
+     * @param name one of the names in {@link #components}, or a simulated node
      * @throws UserException if there is no such component, or if it doesn't stop
      */
     public void stopComponent(String name) {
-        components.stop(name);
+        switches.stop(name);
     }
 
     /**
      * Starts a component that is stopped or waits for its restart; does nothing if it runs. Returns
      * before the component is ready.
      *
-     * @param name one of the names in {@link #components}
+     * @param name one of the names in {@link #components}, or a simulated node
      * @throws UserException if there is no such component
      */
     public void startComponent(String name) {
-        components.start(name);
+        switches.start(name);
     }
 
     /** The API server's URL. */

@@ -17,6 +17,7 @@ import io.jarnetes.launcher.faults.MemberCommand;
 import io.jarnetes.launcher.install.LaunchersCommand;
 import io.jarnetes.launcher.registry.ConsoleCommand;
 import io.jarnetes.launcher.registry.RegistryCommand;
+import io.jarnetes.launcher.restore.SnapshotCommand;
 import io.jarnetes.launcher.workers.WorkerSupport;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -36,6 +37,7 @@ final class Programs {
         commands.put("logs", LogsCommand::new);
         commands.put("stop", StopCommand::new);
         commands.put("member", MemberCommand::new);
+        commands.put("snapshot", SnapshotCommand::new);
         commands.put("load", LoadCommand::new);
         commands.put("registry", RegistryCommand::new);
         commands.put("console", ConsoleCommand::new);

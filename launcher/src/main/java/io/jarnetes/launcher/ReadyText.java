@@ -1,6 +1,7 @@
 package io.jarnetes.launcher;
 
 import io.jarnetes.launcher.commands.CommandName;
+import io.jarnetes.launcher.commands.OwnFlags;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.os.UserShell;
@@ -21,26 +22,38 @@ final class ReadyText {
      * @param highlighted whether to print the commands in bold
      */
     static String of(
-            Path dir, String console, boolean highlighted, ShellSyntax syntax, CommandName name) {
+            Path dir,
+            String console,
+            boolean detached,
+            boolean highlighted,
+            ShellSyntax syntax,
+            CommandName name) {
         String text =
                 """
-                In another shell:
+                In %s shell:
 
                   <%s>
                   <kubectl get nodes>
                   <etcdctl get /registry --prefix --keys-only>
 
-                Ctrl-C stops everything; the next start brings it back as it was.
+                %s stops everything; the next start brings it back as it was.
                 %sLogs:        %s
                 Start over:  stop, then %s
                 """;
         return text.replace("<", highlighted ? BOLD : "")
                 .replace(">", highlighted ? PLAIN : "")
                 .formatted(
+                        detached ? "any" : "another",
                         setVariables(dir, syntax, name),
+                        detached ? stopCommand(dir, syntax, name) : "Ctrl-C",
                         console,
                         syntax.quoted(DataDirectory.logs(dir)),
                         syntax.remove(dir));
+    }
+
+    private static String stopCommand(Path dir, ShellSyntax syntax, CommandName name) {
+        return "`%s`"
+                .formatted((name.text() + " stop " + syntax.line(OwnFlags.naming(dir))).strip());
     }
 
     private static String setVariables(Path dir, ShellSyntax syntax, CommandName name) {

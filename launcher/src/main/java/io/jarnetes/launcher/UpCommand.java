@@ -15,6 +15,8 @@ import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.docker.DockerWorkers;
 import io.jarnetes.launcher.network.BindAddress;
 import io.jarnetes.launcher.network.Hosts;
+import io.jarnetes.launcher.restore.OneCluster;
+import io.jarnetes.launcher.restore.SavedCluster;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.Terminal;
@@ -32,7 +34,7 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** {@code jarnetes up}: runs everything in the foreground. */
+/** {@code jarnetes up}: runs everything in one process. */
 final class UpCommand extends OwnCommand {
 
     private static final String USAGE =
@@ -118,9 +120,22 @@ final class UpCommand extends OwnCommand {
                             + " standard input, and its data directory, which must be a new one, is"
                             + " removed. Nothing is synced to disk.");
 
+    private final Flag<Boolean> detach =
+            flags.bool(
+                    "detach",
+                    false,
+                    "Return when everything is ready, and go on in the background until `jarnetes stop`.");
+
+    private final Flag<String> from =
+            flags.string(
+                    "from",
+                    "",
+                    "Start a new cluster with the objects, members and nodes in this file of `jarnetes snapshot save`. It gets certificates of its own.");
+
     UpCommand() {
         super("up", USAGE);
         flags.shorthand('v', verbosity);
+        flags.shorthand('d', detach);
     }
 
     private static List<String> words(List<Integer> ports) {
@@ -128,8 +143,11 @@ final class UpCommand extends OwnCommand {
     }
 
     @Override
-    protected int run(Invocation invocation, List<String> words) {
+    protected int run(Invocation invocation, List<String> words) throws IOException {
         flagsOnly(words);
+        notTogether(detach, temporary);
+        notTogether(detach, printCommands);
+        notTogether(from, printCommands);
         Path dir = OwnFlags.directory(dataDir);
         Remembered remembered = Remembered.read(dir);
         boolean inLab = LabContainer.isIndicatedBy(invocation.env());
@@ -149,17 +167,65 @@ final class UpCommand extends OwnCommand {
             return 0;
         }
         UpOptions options = options(dir, usual(remembered, dir), false);
-        if (!temporary.get()) {
-            return up(options, inLab, console, invocation, null);
+        if (Detached.isThisProcess()) {
+            Platform.current().leaveTerminal();
+        } else if (detach.get()) {
+            int status = new Detached(dir, invocation).start();
+            if (status == 0) {
+                printNextSteps(options, true, invocation);
+            }
+            return status;
         }
-        if (remembered.exists()) {
+        if (temporary.get() && remembered.exists()) {
             throw new UserException(
                     "--temporary removes the data directory at the end, and %s holds a control plane already; name a new one with --data-dir"
                             .formatted(dir));
         }
+        try (SavedCluster saved = saved(dir, remembered, inLab, invocation)) {
+            if (saved != null) {
+                options = options(dir, saved.over(usual(remembered, dir)), false);
+            }
+            return temporary.get()
+                    ? upTemporary(options, inLab, saved, console, invocation)
+                    : up(options, inLab, saved, console, invocation, null);
+        }
+    }
+
+    /** Null unless a new cluster is to begin as a saved one. */
+    private @Nullable SavedCluster saved(
+            Path dir, Remembered remembered, boolean inLab, Invocation invocation) {
+        if (!from.changed()) {
+            return null;
+        }
+        if (from.get().isEmpty()) {
+            throw new UserException("--from is empty: it must name a file");
+        }
+        if (!OneCluster.hasData(dir, remembered.members())) {
+            return SavedCluster.open(Path.of(from.get()), invocation);
+        }
+        if (!inLab) {
+            throw new UserException(
+                    "--from starts a new cluster, and %s holds one already; choose another --data-dir, leave the flag out, or replace its data with `jarnetes snapshot restore FILE`"
+                            .formatted(dir));
+        }
+        // A container's command is the same at every start.
+        invocation
+                .out()
+                .println(
+                        "--from is only for a new cluster, so this one goes on as it was; `docker compose down --volumes` starts it over");
+        return null;
+    }
+
+    private static int upTemporary(
+            UpOptions options,
+            boolean inLab,
+            @Nullable SavedCluster saved,
+            @Nullable UpConsole console,
+            Invocation invocation) {
+        Path dir = options.dataDir();
         Owner owner = new Owner(System.in, invocation.out(), invocation.stop());
         owner.watch();
-        int status = up(options.withTemporaryData(), inLab, console, invocation, owner);
+        int status = up(options.withTemporaryData(), inLab, saved, console, invocation, owner);
         try {
             DataDirectory.delete(dir);
         } catch (IOException e) {
@@ -174,6 +240,7 @@ final class UpCommand extends OwnCommand {
     private static int up(
             UpOptions options,
             boolean inLab,
+            @Nullable SavedCluster saved,
             @Nullable UpConsole console,
             Invocation invocation,
             @Nullable Owner owner) {
@@ -183,29 +250,18 @@ final class UpCommand extends OwnCommand {
                 ControlPlane.start(
                         options,
                         inLab,
+                        saved,
                         console,
                         new StartLog(out, System::nanoTime),
                         invocation.stop())) {
             if (!invocation.stop().isDone()) {
                 long started = ManagementFactory.getRuntimeMXBean().getStartTime();
                 double seconds = (System.currentTimeMillis() - started) / 1000.0;
-                out.printf(Locale.ROOT, "ready in %.2f s%n%n", seconds);
+                out.printf(Locale.ROOT, "%s%.2f s%n%n", Detached.READY, seconds);
                 // A container's paths would be wrong on the host; the lab's guide prints the right
                 // ones.
-                if (!inLab) {
-                    String address =
-                            console == null
-                                    ? ""
-                                    : console.line(
-                                            options.dataDir(), Terminal.isInteractive(invocation));
-                    out.print(
-                            ReadyText.of(
-                                    options.dataDir(),
-                                    address,
-                                    Terminal.highlights(invocation),
-                                    ShellSyntax.current(),
-                                    CommandName.of(invocation.env())));
-                    out.print(DockerWorkers.readyText(options));
+                if (!inLab && !Detached.isThisProcess()) {
+                    printNextSteps(options, false, invocation);
                 }
                 out.flush();
                 notifyServiceManager(invocation);
@@ -221,6 +277,21 @@ final class UpCommand extends OwnCommand {
             out.println("stopping");
         }
         return 0;
+    }
+
+    private static void printNextSteps(UpOptions options, boolean detached, Invocation invocation) {
+        invocation
+                .out()
+                .print(
+                        ReadyText.of(
+                                options.dataDir(),
+                                UpConsole.line(
+                                        options.dataDir(), Terminal.isInteractive(invocation)),
+                                detached,
+                                Terminal.highlights(invocation),
+                                ShellSyntax.current(),
+                                CommandName.of(invocation.env())));
+        invocation.out().print(DockerWorkers.readyText(options));
     }
 
     /**
@@ -253,6 +324,7 @@ final class UpCommand extends OwnCommand {
         UpOptions usual =
                 UpOptions.usual(dir)
                         .withMembers(remembered.members())
+                        .withNodes(remembered.usualNodes())
                         .withWorkers(remembered.workers());
         return remembered.insecureEtcd() ? usual.withInsecureEtcd() : usual;
     }
@@ -297,6 +369,13 @@ final class UpCommand extends OwnCommand {
             return OwnFlags.ports(flag);
         }
         return free ? List.of() : usual;
+    }
+
+    private static void notTogether(Flag<?> one, Flag<Boolean> other) {
+        if (one.changed() && !Boolean.FALSE.equals(one.get()) && other.get()) {
+            throw new UserException(
+                    "--%s can't be used with --%s".formatted(one.name(), other.name()));
+        }
     }
 
     private static void oneOf(Flag<String> flag, List<String> words) {

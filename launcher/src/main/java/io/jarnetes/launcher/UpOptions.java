@@ -54,7 +54,7 @@ public record UpOptions(
     static final String JSON = "application/json";
 
     /** More members would make every write slower, and nothing safer. */
-    static final int MOST_MEMBERS = 7;
+    public static final int MOST_MEMBERS = 7;
 
     private static final int ETCD_CLIENT_PORT = 2379;
     private static final int ETCD_PEER_PORT = 2380;

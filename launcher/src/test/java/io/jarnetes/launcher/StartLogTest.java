@@ -63,7 +63,8 @@ class StartLogTest {
     }
 
     private static String ready(String dir, boolean bold, UserShell shell) {
-        return ReadyText.of(Path.of(dir), "", bold, new ShellSyntax(shell), new CommandName("j"));
+        return ReadyText.of(
+                Path.of(dir), "", false, bold, new ShellSyntax(shell), new CommandName("j"));
     }
 
     @Test

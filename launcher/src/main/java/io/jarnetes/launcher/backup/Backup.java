@@ -2,7 +2,16 @@ package io.jarnetes.launcher.backup;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.etcd.ctl.reader.SnapshotReader;
+import io.jarnetes.etcd.server.apply.LogReplay;
+import io.jarnetes.etcd.storage.backend.Backend;
+import io.jarnetes.etcd.storage.backend.BackendOptions;
+import io.jarnetes.etcd.storage.bbolt.Options;
+import io.jarnetes.etcd.storage.disk.Disk;
+import io.jarnetes.etcd.storage.lease.Lessor;
+import io.jarnetes.etcd.storage.mvcc.Mvcc;
 import io.jarnetes.launcher.text.UserException;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -13,11 +22,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Backup implements AutoCloseable {
     private final TemporaryFolder folder;
+    private final BackupFile file;
+    private final @Nullable LogReplay log;
     private final SnapshotReader store;
     private final @Nullable Path encryption;
 
-    private Backup(TemporaryFolder folder, SnapshotReader store, @Nullable Path encryption) {
+    private Backup(
+            TemporaryFolder folder,
+            BackupFile file,
+            @Nullable LogReplay log,
+            SnapshotReader store,
+            @Nullable Path encryption) {
         this.folder = folder;
+        this.file = file;
+        this.log = log;
         this.store = store;
         this.encryption = encryption;
     }
@@ -44,13 +62,15 @@ public final class Backup implements AutoCloseable {
         BackupFile file = unpacked(source, folder, steps);
         Path encryption = file.entry(BackupFile.ENCRYPTION);
         file.checkHash();
-        return new Backup(folder, index(file, (_, _, _) -> {}, steps), encryption);
+        return new Backup(folder, file, null, index(file, (_, _, _) -> {}, steps), encryption);
     }
 
     private static Backup directory(Path source, TemporaryFolder folder, Steps steps) {
         StoppedMember member = StoppedMember.newest(source, db -> unpacked(db, folder, steps));
         return new Backup(
                 folder,
+                member.file(),
+                member.log(),
                 index(member.file(), member.log()::applyTo, steps),
                 StoppedMember.encryption(source));
     }
@@ -79,6 +99,33 @@ public final class Backup implements AutoCloseable {
     /** The API server's encryption configuration, if the backup has it. */
     public @Nullable Path encryption() {
         return encryption;
+    }
+
+    /** See {@link BackupFile#entry}. */
+    public @Nullable Path entry(String name) {
+        return file.entry(name);
+    }
+
+    /**
+     * A db file with all that {@link #store} has, which lasts until this is closed. Call it once.
+     */
+    public Path database() {
+        if (log == null || log.entries().isEmpty()) {
+            return file.database();
+        }
+        Path copy = folder.newFile("replayed.db");
+        try (OutputStream out = Files.newOutputStream(copy)) {
+            Files.copy(file.database(), out);
+        } catch (IOException e) {
+            throw folder.unwritable(e);
+        }
+        try (Backend backend =
+                Backend.open(Disk.real(), copy, Options.DEFAULTS, BackendOptions.defaults())) {
+            Lessor lessor = Lessor.open(backend, 1, System::nanoTime);
+            log.applyTo(backend, Mvcc.open(backend, lessor), lessor);
+            backend.commit();
+        }
+        return copy;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.disk.CorruptFileException;
 import io.jarnetes.etcd.storage.disk.DiskException;
 import io.jarnetes.launcher.directory.DirectoryLock;
+import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
@@ -42,7 +43,7 @@ record StoppedMember(BackupFile file, LogReplay log) {
 
     /** The keys of a cluster of {@code up}; null for other directories. */
     static @Nullable Path encryption(Path dir) {
-        Path keys = dir.resolve("pki").resolve("encryption-config.yaml");
+        Path keys = Remembered.read(dir).encryptionConfig();
         return Files.isReadable(keys) ? keys : null;
     }
 

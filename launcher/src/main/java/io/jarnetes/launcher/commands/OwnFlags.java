@@ -104,12 +104,17 @@ public final class OwnFlags {
 
     /** {@code --data-dir}, the directory of a control plane. */
     public Flag<String> dataDir(String usage) {
-        return flags.string("data-dir", UpOptions.DATA_DIR, usage);
+        return flags.string("data-dir", usualDataDir(), usage);
+    }
+
+    /** A lab's tools shell has the variable, because its data directory is mounted elsewhere. */
+    private static String usualDataDir() {
+        return System.getenv().getOrDefault("JARNETES_DATA_DIR", UpOptions.DATA_DIR);
     }
 
     /** The words by which a command in the current folder names this data directory. */
     public static List<String> naming(Path dataDir) {
-        return dataDir.equals(Path.of(UpOptions.DATA_DIR).toAbsolutePath())
+        return dataDir.equals(Path.of(usualDataDir()).toAbsolutePath())
                 ? List.of()
                 : List.of("--data-dir", dataDir.toString());
     }

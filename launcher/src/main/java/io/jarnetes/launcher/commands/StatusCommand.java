@@ -10,6 +10,7 @@ import io.jarnetes.launcher.directory.StatusFile;
 import io.jarnetes.launcher.health.ComponentHealth;
 import io.jarnetes.launcher.health.HealthCheck;
 import io.jarnetes.launcher.health.StatusTable;
+import io.jarnetes.launcher.restore.OneCluster;
 import io.jarnetes.launcher.text.Terminal;
 import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Path;
@@ -40,8 +41,10 @@ public final class StatusCommand extends OwnCommand {
         if (!DirectoryLock.isHeld(dir)) {
             throw new UserException(DataDirectory.nothingRuns(dir));
         }
-        List<ComponentHealth> components = HealthCheck.of(dir, Remembered.read(dir)).all();
+        HealthCheck check = HealthCheck.of(dir, Remembered.read(dir));
+        List<ComponentHealth> components = check.all();
         StatusTable table = new StatusTable(components, StatusFile.read(dir), Instant.now());
+        check.conflict(components).ifPresent(why -> table.split(OneCluster.message(dir, why)));
         FaultFile.read(dir).forEach(table::fault);
         invocation
                 .out()

@@ -3,6 +3,7 @@ package io.jarnetes.launcher.components;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.directory.Ports;
+import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.network.BindAddress;
 import io.jarnetes.launcher.network.Hosts;
 import io.jarnetes.launcher.workers.WorkerFiles;
@@ -53,6 +54,13 @@ public final class CommandLines {
         this.workers = new WorkerLines(options.workers(), new WorkerFiles(dir), pki);
     }
 
+    /** The lines of the control plane that was last started on a data directory. */
+    public static CommandLines ofLastStart(Path dir, Remembered remembered) {
+        UpOptions options = remembered.lastStart();
+        Ports ports = Ports.plan(options, remembered.peerPorts());
+        return new CommandLines(options, ports, dir, remembered.identity());
+    }
+
     /** One component: its name, its program, its arguments and its environment. */
     public record Line(
             String component, String program, List<String> args, Map<String, String> env) {
@@ -94,7 +102,7 @@ public final class CommandLines {
                                 .over(workers.controllerManager(controllerManager()))));
         lines.add(new Line("kube-scheduler", "kube-scheduler", scheduler()));
         if (options.nodes() > 0) {
-            lines.add(new Line("node", "node", nodes()));
+            lines.add(nodes(nodeNames()));
         }
         if (options.workers().enabled()) {
             lines.add(workers.support());
@@ -130,8 +138,14 @@ public final class CommandLines {
     }
 
     /** The members keep their peer URLs for ever, so these are on loopback. */
-    private String peerUrl(int member) {
-        return url(UpOptions.LOOPBACK, ports.etcdPeers().get(member - 1));
+    public List<String> peerUrls() {
+        return ports.etcdPeers().stream().map(port -> url(UpOptions.LOOPBACK, port)).toList();
+    }
+
+    public String initialCluster() {
+        return IntStream.rangeClosed(1, options.members())
+                .mapToObj(i -> "etcd-" + i + "=" + peerUrls().get(i - 1))
+                .collect(Collectors.joining(","));
     }
 
     private String file(String name) {
@@ -141,11 +155,7 @@ public final class CommandLines {
     private List<String> etcd(int member) {
         String client = etcdEndpoints().get(member - 1);
         String listen = url(bind.text(), ports.etcdClients().get(member - 1));
-        String peer = peerUrl(member);
-        String cluster =
-                IntStream.rangeClosed(1, options.members())
-                        .mapToObj(i -> "etcd-" + i + "=" + peerUrl(i))
-                        .collect(Collectors.joining(","));
+        String peer = peerUrls().get(member - 1);
         List<String> args = new ArrayList<>();
         args.add("--name=etcd-" + member);
         args.add("--data-dir=" + dir.resolve("etcd-" + member));
@@ -153,7 +163,7 @@ public final class CommandLines {
         args.add("--advertise-client-urls=" + client);
         args.add("--listen-peer-urls=" + peer);
         args.add("--initial-advertise-peer-urls=" + peer);
-        args.add("--initial-cluster=" + cluster);
+        args.add("--initial-cluster=" + initialCluster());
         args.add("--initial-cluster-state=new");
         args.add("--initial-cluster-token=jarnetes");
         if (options.temporary()) {
@@ -274,16 +284,16 @@ public final class CommandLines {
         return extra.over(args);
     }
 
-    private List<String> nodes() {
+    Line nodes(List<String> names) {
         List<String> args = new ArrayList<>();
-        for (String node : nodeNames()) {
+        for (String node : names) {
             args.add("--kubeconfig=" + file(node + ".kubeconfig"));
         }
         args.add("--volumes-kubeconfig=" + file("admin.kubeconfig"));
-        return args;
+        return new Line(Switches.NODES, "node", args);
     }
 
-    private List<String> nodeNames() {
+    List<String> nodeNames() {
         return IntStream.range(0, options.nodes()).mapToObj(node -> "node-" + node).toList();
     }
 }

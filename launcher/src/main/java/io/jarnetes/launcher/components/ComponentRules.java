@@ -30,7 +30,10 @@ public final class ComponentRules {
                 "(listen|advertise|initial-advertise)-(client|peer)-urls",
                 "use --bind-address, --etcd-client-ports or --etcd-peer-ports instead");
         etcd.refuse(
-                "name|data-dir|wal-dir|config-file|initial-cluster(-state)?|force-new-cluster",
+                "data-dir",
+                "this would separate the members from their data; to use a backup or a restored folder, run `jarnetes snapshot restore FILE`");
+        etcd.refuse(
+                "name|wal-dir|config-file|initial-cluster(-state)?|force-new-cluster",
                 "this would separate the members from their data or from each other" + BY_HAND);
         ExtraArgs apiserver = new ExtraArgs(components, "kube-apiserver");
         apiserver.refuse(

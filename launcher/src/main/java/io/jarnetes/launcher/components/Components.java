@@ -69,7 +69,7 @@ public final class Components implements AutoCloseable {
 
         @Override
         public void changed() {
-            if (launched && !closed) {
+            if (isOperating()) {
                 publish();
             }
         }
@@ -114,12 +114,41 @@ public final class Components implements AutoCloseable {
         return all.stream().map(Supervised::status).toList();
     }
 
+    /** Whether all were started, and the control plane doesn't stop yet. */
+    public boolean isOperating() {
+        return launched && !closed;
+    }
+
+    public boolean anyMemberRuns() {
+        return statuses().stream()
+                .anyMatch(status ->
+                        status.name().startsWith(MEMBER) && status.state() == State.RUNNING);
+    }
+
     /** The names of the components that wait for their restart. */
     public List<String> waiting() {
         return statuses().stream()
                 .filter(status -> status.state() == State.WAITING)
                 .map(ComponentStatus::name)
                 .toList();
+    }
+
+    /**
+     * Stops these components in order, does the work, and starts them all, even if it fails.
+     *
+     * @throws UserException without doing the work if one of them doesn't stop
+     */
+    public synchronized void restart(List<String> names, Runnable work) {
+        List<Supervised> chosen = names.stream().map(this::find).toList();
+        try {
+            if (!stopInOrder(chosen)) {
+                throw new UserException(
+                        "a component was asked to stop, but still runs; see the logs");
+            }
+            work.run();
+        } finally {
+            chosen.forEach(Supervised::start);
+        }
     }
 
     /** Starts a component, unless it runs. */
@@ -162,30 +191,38 @@ public final class Components implements AutoCloseable {
                         .formatted(name, String.join(", ", names)));
     }
 
-    /**
-     * Stops all clients of the API server at the same time, then the API server, then etcd's
-     * members.
-     */
     @Override
     public synchronized void close() {
         closed = true;
-        all.forEach(Supervised::retire);
-        stop(name -> !name.startsWith(MEMBER) && !name.equals(API_SERVER));
-        stop(name -> name.equals(API_SERVER));
-        stop(name -> name.startsWith(MEMBER));
+        stopInOrder(all);
     }
 
-    private void stop(Predicate<String> which) {
-        List<Supervised> group = all.stream().filter(each -> which.test(each.name())).toList();
+    /**
+     * Stops all clients of the API server at the same time, then the API server, then etcd's
+     * members. Returns whether all have ended.
+     */
+    private boolean stopInOrder(List<Supervised> chosen) {
+        chosen.forEach(Supervised::retire);
+        boolean ended = stop(chosen, name -> !name.startsWith(MEMBER) && !name.equals(API_SERVER));
+        ended &= stop(chosen, name -> name.equals(API_SERVER));
+        ended &= stop(chosen, name -> name.startsWith(MEMBER));
+        return ended;
+    }
+
+    private boolean stop(List<Supervised> chosen, Predicate<String> which) {
+        List<Supervised> group = chosen.stream().filter(each -> which.test(each.name())).toList();
         group.forEach(Supervised::stop);
         ProgressTimeout timeout = new ProgressTimeout(STOP_LIMIT);
+        boolean ended = true;
         for (Supervised component : group) {
             if (!awaitEnd(component, timeout)) {
+                ended = false;
                 notices.accept(
                         "time ran out after %d s, waiting for %s to stop; going on without it"
                                 .formatted(timeout.waited().toSeconds(), component.name()));
             }
         }
+        return ended;
     }
 
     private static boolean awaitEnd(Supervised component, ProgressTimeout timeout) {

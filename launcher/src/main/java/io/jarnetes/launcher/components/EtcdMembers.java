@@ -44,8 +44,12 @@ public final class EtcdMembers implements AutoCloseable {
         }
     }
 
-    /** The program for the next run of a member. */
-    public Program program(String name) {
+    /**
+     * The program for the next run of a member.
+     *
+     * @param afterRun is called when the member has closed its files
+     */
+    public Program program(String name, Runnable afterRun) {
         MemberProbe probe = probes.computeIfAbsent(name, _ -> new MemberProbe(name, tap));
         probe.starting();
         return new Program() {
@@ -56,7 +60,12 @@ public final class EtcdMembers implements AutoCloseable {
 
             @Override
             public int run(Invocation invocation) throws Exception {
-                return new EtcdProgram(runtime().probedBy(probe), new EtcdExtras()).run(invocation);
+                try {
+                    return new EtcdProgram(runtime().probedBy(probe), new EtcdExtras())
+                            .run(invocation);
+                } finally {
+                    afterRun.run();
+                }
             }
         };
     }

@@ -9,11 +9,10 @@ import io.jarnetes.console.TokenFile;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.commands.CommandName;
 import io.jarnetes.launcher.commands.OwnFlags;
-import io.jarnetes.launcher.components.Components;
-import io.jarnetes.launcher.components.EtcdMembers;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Logs;
 import io.jarnetes.launcher.directory.PrivateFile;
+import io.jarnetes.launcher.faults.Controls;
 import io.jarnetes.launcher.faults.FaultPort;
 import io.jarnetes.launcher.faults.MemberFaults;
 import io.jarnetes.launcher.registry.UpFeatures;
@@ -24,6 +23,7 @@ import io.jarnetes.text.Shell;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** The console of {@code up}, and the port for the commands that its buttons show. */
 public final class UpConsole {
@@ -45,7 +44,6 @@ public final class UpConsole {
     private final String program;
     private final String container;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
-    private @Nullable Console console;
 
     UpConsole(ConsoleFlags.Choice choice, boolean inLab, Map<String, String> env) {
         this.choice = choice;
@@ -55,14 +53,14 @@ public final class UpConsole {
     }
 
     /** A failure ends the start only if the user has asked for a port. */
-    public void open(Path dir, EtcdMembers members, Components components, Progress progress) {
+    public void open(Path dir, Controls controls, Progress progress) {
         String caller = inLab ? "docker exec " + Shell.quoted(container) + " jarnetes" : program;
-        MemberFaults faults = new MemberFaults(members, components, dir, caller);
+        MemberFaults faults = new MemberFaults(controls, dir, caller);
         try {
-            Log log = openLog(dir);
-            opened.push(new FaultPort(faults, dir, log));
             Path file = dir.resolve(ADDRESS_FILE);
             Files.deleteIfExists(file);
+            Log log = openLog(dir);
+            opened.push(new FaultPort(faults, host(), dir, log));
             // Since the last run, open tabs have sent their login to whoever had the port.
             Files.deleteIfExists(dir.resolve(TOKEN_FILE));
             if (choice.mode() == ConsoleFlags.Mode.OFF) {
@@ -71,7 +69,6 @@ public final class UpConsole {
             Console started = listen(dir, faults, log);
             opened.push(started);
             PrivateFile.write(file, started.address() + "\n");
-            console = started;
         } catch (IOException e) {
             if (choice.insists()) {
                 throw new UserException(
@@ -101,9 +98,13 @@ public final class UpConsole {
         }
     }
 
+    /** Neither a published port nor the tools shell reaches a container's loopback. */
+    private String host() {
+        return inLab ? "0.0.0.0" : "127.0.0.1";
+    }
+
     private ConsoleConfig config(int port, String token, Log log) {
-        // A published port doesn't reach the container's loopback.
-        InetSocketAddress address = new InetSocketAddress(inLab ? "0.0.0.0" : "127.0.0.1", port);
+        InetSocketAddress address = new InetSocketAddress(host(), port);
         return new ConsoleConfig(
                 address, token, choice.mode() == ConsoleFlags.Mode.READ_ONLY, program, log);
     }
@@ -119,15 +120,19 @@ public final class UpConsole {
      *
      * @param terminal any other output may end up in a log, so it doesn't get the token
      */
-    public String line(Path dir, boolean terminal) {
-        if (console == null) {
+    public static String line(Path dir, boolean terminal) {
+        Path file = dir.resolve(ADDRESS_FILE);
+        String address;
+        try {
+            address = Files.readString(file).strip();
+        } catch (IOException e) {
             return "";
         }
-        String print = ShellSyntax.current().print(dir.resolve(ADDRESS_FILE));
         String hint =
                 "http://127.0.0.1:%d; open the address with its token: %s"
-                        .formatted(console.port(), print);
-        return "Console:     " + (terminal ? console.address() : hint) + "\n";
+                        .formatted(
+                                URI.create(address).getPort(), ShellSyntax.current().print(file));
+        return "Console:     " + (terminal ? address : hint) + "\n";
     }
 
     public void close(Progress progress) {

@@ -2,6 +2,7 @@ package io.jarnetes.launcher.directory;
 
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.components.ComponentRules;
+import io.jarnetes.launcher.restore.Swap;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
@@ -25,6 +26,11 @@ import java.util.stream.Stream;
 public final class DataDirectory implements AutoCloseable {
 
     private static final String LOGS = "logs";
+    private static final String SNAPSHOTS = "snapshots";
+
+    /** A first start that failed leaves logs, and a lab that starts over keeps its snapshots. */
+    private static final List<String> WITHOUT_CLUSTER =
+            List.of(DirectoryLock.FILE, LOGS, SNAPSHOTS);
 
     /** The disk space that a member of etcd needs to start: the first segment of its log. */
     private static final long MEMBER_BYTES = 64_000_000;
@@ -48,7 +54,8 @@ public final class DataDirectory implements AutoCloseable {
 
     /**
      * Opens and locks a directory; creates it if it is missing. Deletes the variables file of an
-     * earlier control plane, so that nobody takes the new one for ready.
+     * earlier control plane, so that nobody takes the new one for ready, and finishes a restore
+     * that was killed.
      *
      * @throws UserException when it is in use, can't be written, or holds something else
      */
@@ -84,6 +91,7 @@ public final class DataDirectory implements AutoCloseable {
             directory.removeEnv();
             StatusFile.delete(dir);
             FaultFile.delete(dir);
+            new Swap(dir).finish();
             return directory;
         } catch (IOException | RuntimeException e) {
             lock.close();
@@ -100,8 +108,7 @@ public final class DataDirectory implements AutoCloseable {
             List<String> others =
                     files.filter(file -> !isJoinFolder(file))
                             .map(file -> String.valueOf(file.getFileName()))
-                            // Logs are no obstacle: a first start that failed leaves them.
-                            .filter(name -> !name.equals(DirectoryLock.FILE) && !name.equals(LOGS))
+                            .filter(name -> !WITHOUT_CLUSTER.contains(name))
                             .sorted()
                             .toList();
             if (!others.isEmpty()) {
@@ -175,9 +182,7 @@ public final class DataDirectory implements AutoCloseable {
         try {
             for (Path entry : entries()) {
                 String name = String.valueOf(entry.getFileName());
-                if (!name.equals(LOGS)
-                        && !name.equals(DirectoryLock.FILE)
-                        && (made || !isJoinFolder(entry))) {
+                if (!WITHOUT_CLUSTER.contains(name) && (made || !isJoinFolder(entry))) {
                     delete(entry);
                 }
             }
@@ -216,6 +221,15 @@ public final class DataDirectory implements AutoCloseable {
     /** The identity that holds the leader leases. */
     public String identity() {
         return remembered.identity();
+    }
+
+    /**
+     * For a cluster that begins as a copy of a saved one: later starts keep its nodes.
+     *
+     * @param identity the holder of the saved leases; empty if it isn't known
+     */
+    public void adopt(String identity, int nodes) {
+        remembered.adopt(identity, nodes);
     }
 
     /** Records what a restart must keep, and the addresses of this start. */
@@ -273,6 +287,10 @@ public final class DataDirectory implements AutoCloseable {
 
     public static Path logs(Path dir) {
         return dir.resolve(LOGS);
+    }
+
+    public static Path snapshots(Path dir) {
+        return dir.resolve(SNAPSHOTS);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.jarnetes.launcher.directory;
 import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.WorkerOptions;
+import io.jarnetes.launcher.components.ExtraArgs;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
@@ -33,6 +34,8 @@ public final class Remembered {
     private static final String IDENTITY = "lease-identity";
     private static final String INSECURE = "insecure-etcd";
     private static final String NODES = "nodes";
+    private static final String USUAL_NODES = "usual-nodes";
+    private static final String ENCRYPTION = "encryption-provider-config";
     private static final String BIND_ADDRESS = "bind-address";
     private static final String SANS = "san";
     private static final String APISERVER_PORT = "apiserver-port";
@@ -100,6 +103,33 @@ public final class Remembered {
      */
     public String identity() {
         return values.getProperty(IDENTITY, "");
+    }
+
+    /** The number of simulated nodes for a start without that flag. */
+    public int usualNodes() {
+        return number(USUAL_NODES, UpOptions.usual(dir).nodes());
+    }
+
+    void adopt(String identity, int nodes) {
+        values.setProperty(USUAL_NODES, String.valueOf(nodes));
+        if (!identity.isEmpty()) {
+            values.setProperty(IDENTITY, identity);
+        }
+    }
+
+    /** The API server's EncryptionConfiguration at the last start, which may be the user's own. */
+    public Path encryptionConfig() {
+        return dir.resolve(values.getProperty(ENCRYPTION, "pki/encryption-config.yaml"));
+    }
+
+    /** Other processes have another current folder, and may have the data directory elsewhere. */
+    private void setEncryptionConfig(ComponentOptions components) {
+        values.remove(ENCRYPTION);
+        for (String name : new ExtraArgs(components, "kube-apiserver").list(ENCRYPTION)) {
+            Path file = Path.of(name).toAbsolutePath().normalize();
+            values.setProperty(
+                    ENCRYPTION, (file.startsWith(dir) ? dir.relativize(file) : file).toString());
+        }
     }
 
     /** The process that was started last. */
@@ -223,6 +253,7 @@ public final class Remembered {
         values.setProperty(TEMPORARY, String.valueOf(options.temporary()));
         values.setProperty(PROCESS, ProcessId.current().text());
         setComponents(options.components());
+        setEncryptionConfig(options.components());
         if (options.workers().enabled()) {
             setWorkers(options.workers());
         }

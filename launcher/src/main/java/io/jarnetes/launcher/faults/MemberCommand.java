@@ -5,13 +5,7 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.probe.MemberAction;
 import io.jarnetes.launcher.commands.OwnCommand;
 import io.jarnetes.launcher.commands.OwnFlags;
-import io.jarnetes.launcher.directory.DataDirectory;
-import io.jarnetes.launcher.directory.DirectoryLock;
-import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.text.Shell;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -19,16 +13,20 @@ import java.util.stream.Stream;
 public final class MemberCommand extends OwnCommand {
     private static final String USAGE =
             """
-            Usage: jarnetes member ACTION [MEMBER...] [--data-dir DIR]
+            Usage: jarnetes member ACTION [NAME...] [--data-dir DIR]
 
-            Breaks and mends the etcd members of a running `up`. A MEMBER is etcd-2, or just 2.
+            Breaks and mends a running `up`. A NAME is a member of etcd (etcd-2, or just 2), another
+            component (kube-scheduler), a simulated node (node-1), or all of those (node).
 
               stop, start      ends it in order; starts it, without waiting until it is ready
+              mend             undoes all faults, and starts all that is stopped
+
+            Only for members of etcd:
+
               kill             ends it without handing over its leadership or saving its database
               pause, unpause   stops its clock; it answers neither members nor clients
               cut, connect     lets nothing pass between it and the other members
               slow, unslow     delays its traffic with the other members by %d ms each way
-              mend             undoes all of these, for all members
             """
                     .formatted(MemberFaults.DELAY.toMillis());
 
@@ -62,16 +60,8 @@ public final class MemberCommand extends OwnCommand {
             throw new UserException(
                     "name a member, as in `jarnetes member %s etcd-2`".formatted(action.word()));
         }
-        Path dir = OwnFlags.directory(dataDir);
-        if (!DirectoryLock.isHeld(dir) || !Files.exists(DataDirectory.envFile(dir))) {
-            throw new UserException(DataDirectory.nothingRuns(dir));
-        }
-        if (Remembered.read(dir).process().elsewhere()) {
-            throw new UserException(
-                    "the control plane on %s runs in a container: use `docker exec CONTAINER jarnetes member %s`"
-                            .formatted(dir, Shell.line(words)));
-        }
-        FaultPort.send(dir, action, members);
+        ControlClient.of(OwnFlags.directory(dataDir), invocation, name())
+                .send(action.word(), members);
         return 0;
     }
 }

@@ -10,6 +10,7 @@ import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.commands.OwnFlags;
 import io.jarnetes.launcher.components.Components;
 import io.jarnetes.launcher.components.EtcdMembers;
+import io.jarnetes.launcher.components.Switches;
 import io.jarnetes.launcher.directory.FaultFile;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.ShellSyntax;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** The {@link Probe} of a control plane in this process. */
 public final class MemberFaults implements Probe {
@@ -32,15 +34,19 @@ public final class MemberFaults implements Probe {
 
     private final EtcdMembers members;
     private final Components components;
+    private final Switches switches;
+    private final Consumer<String> restore;
     private final Path dir;
     private final String program;
 
     /**
      * @param program how the user calls this program, quoted for a shell
      */
-    public MemberFaults(EtcdMembers members, Components components, Path dir, String program) {
-        this.members = members;
-        this.components = components;
+    public MemberFaults(Controls controls, Path dir, String program) {
+        this.members = controls.members();
+        this.components = controls.components();
+        this.switches = controls.switches();
+        this.restore = controls.restore();
         this.dir = dir;
         this.program = program;
     }
@@ -85,9 +91,20 @@ public final class MemberFaults implements Probe {
     @Override
     public synchronized void act(MemberAction action, String member) {
         check(action, member);
-        tap().emit(new ProbeEvent.Fault(System.nanoTime(), member, action));
+        if (member.isEmpty() || members.probe(member).isPresent()) {
+            tap().emit(new ProbeEvent.Fault(System.nanoTime(), member, action));
+        }
+        change(() -> apply(action, member));
+    }
+
+    /** A restore ends all faults. */
+    synchronized void restore(String staged) {
+        change(() -> restore.accept(staged));
+    }
+
+    private void change(Runnable work) {
         try {
-            apply(action, member);
+            work.run();
             FaultFile.write(dir, faults());
         } catch (UserException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
@@ -107,9 +124,23 @@ public final class MemberFaults implements Probe {
         List<MemberState> all = members();
         List<String> names = all.stream().map(MemberState::name).toList();
         if (!names.contains(name)) {
+            boolean forAll = action == MemberAction.STOP || action == MemberAction.START;
+            if (forAll && !name.startsWith("etcd-")) {
+                try {
+                    switches.check(name);
+                    return;
+                } catch (UserException e) {
+                    throw new IllegalArgumentException(e.getMessage(), e);
+                }
+            }
             throw new IllegalArgumentException(
-                    "there is no member \"%s\"; the members are %s"
-                            .formatted(name, String.join(", ", names)));
+                    "there is no member \"%s\"%s; the members are %s"
+                            .formatted(
+                                    name,
+                                    name.startsWith("etcd-")
+                                            ? ""
+                                            : ", and other components only stop and start",
+                                    String.join(", ", names)));
         }
         MemberState.Run run = all.get(names.indexOf(name)).run();
         if (action == MemberAction.PAUSE
@@ -124,12 +155,12 @@ public final class MemberFaults implements Probe {
 
     private void apply(MemberAction action, String name) {
         switch (action) {
-            case STOP -> components.stop(name);
+            case STOP -> switches.stop(name);
             case KILL -> {
                 probe(name).kill();
                 components.stop(name);
             }
-            case START -> components.start(name);
+            case START -> switches.start(name);
             case PAUSE -> probe(name).pause();
             case UNPAUSE -> probe(name).unpause();
             case CUT -> probe(name).cut(true);
@@ -138,9 +169,7 @@ public final class MemberFaults implements Probe {
             case UNSLOW -> probe(name).delay(Duration.ZERO);
             case MEND -> {
                 members.liftFaults();
-                members().forEach(member -> components.start(member.name()));
-                // Those that have lost their leases meanwhile needn't sit out their back-off.
-                components.waiting().forEach(components::start);
+                switches.startAll();
             }
         }
     }
@@ -169,6 +198,7 @@ public final class MemberFaults implements Probe {
                 faults.put(member.name(), String.join(" and ", words));
             }
         }
+        switches.stoppedNodes().forEach(node -> faults.put(node, "stopped"));
         return faults;
     }
 }

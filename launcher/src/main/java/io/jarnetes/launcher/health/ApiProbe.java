@@ -10,8 +10,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Queries a component over HTTP, to see whether it is ready. */
 public final class ApiProbe implements AutoCloseable {
@@ -96,6 +99,15 @@ public final class ApiProbe implements AutoCloseable {
             if (System.nanoTime() - began >= limit.toNanos()) {
                 timedOut = true;
             }
+            return Optional.empty();
+        }
+    }
+
+    /** The answer to a successful POST; empty if it fails. */
+    Optional<JsonNode> post(String path, Map<String, Object> body) {
+        try {
+            return Optional.of(client.create(path, JsonMapper.shared().valueToTree(body)).tree());
+        } catch (ApiException e) {
             return Optional.empty();
         }
     }

@@ -3,7 +3,6 @@ package io.jarnetes.launcher.health;
 import io.jarnetes.base.Load;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.components.CommandLines;
-import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.workers.Worker;
 import io.jarnetes.launcher.workers.WorkerSupport;
@@ -14,10 +13,14 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -47,11 +50,9 @@ public final class HealthCheck {
     }
 
     public static HealthCheck of(Path dir, Remembered remembered) {
-        UpOptions options = remembered.lastStart();
-        Ports ports = Ports.plan(options, remembered.peerPorts());
-        CommandLines lines = new CommandLines(options, ports, dir, remembered.identity());
+        CommandLines lines = CommandLines.ofLastStart(dir, remembered);
         return new HealthCheck(
-                options,
+                remembered.lastStart(),
                 lines,
                 remembered.identity(),
                 new PkiDirectory(lines.pki(), Clock.systemUTC(), new SecureRandom()));
@@ -89,8 +90,46 @@ public final class HealthCheck {
         }
     }
 
+    /**
+     * Why the members aren't one cluster; empty if they are.
+     *
+     * @param rows the result of {@link #all}, so that nobody waits for a silent member again
+     */
+    public Optional<String> conflict(List<ComponentHealth> rows) {
+        return askMembers(
+                name ->
+                        rows.stream()
+                                .anyMatch(row ->
+                                        row.name().equals(name) && !row.version().equals(NONE)),
+                members -> members.conflict(options.dataDir()));
+    }
+
+    /** The highest revision that a member reports; 0 if none answers. */
+    public long revision() {
+        return askMembers(_ -> true, MemberAgreement::highestRevision);
+    }
+
+    private <T> T askMembers(Predicate<String> which, Function<MemberAgreement, T> question) {
+        Map<String, ApiProbe> probes = new TreeMap<>();
+        try {
+            for (int i = 0; i < options.members(); i++) {
+                String name = "etcd-" + (i + 1);
+                if (which.test(name)) {
+                    probes.put(name, member(lines.etcdEndpoints().get(i)));
+                }
+            }
+            return question.apply(new MemberAgreement(probes));
+        } finally {
+            probes.values().forEach(ApiProbe::close);
+        }
+    }
+
+    private ApiProbe member(String url) {
+        return ApiProbe.member(url, options.insecureEtcd() ? null : pki, limit);
+    }
+
     private ComponentHealth etcd(String name, String url) {
-        try (ApiProbe member = ApiProbe.member(url, options.insecureEtcd() ? null : pki, limit)) {
+        try (ApiProbe member = member(url)) {
             Optional<String> version = member.get("/version");
             if (version.isEmpty()) {
                 return new ComponentHealth(name, false, member.noAnswer(), NONE, NONE, url);

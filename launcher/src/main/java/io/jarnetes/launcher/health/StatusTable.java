@@ -68,11 +68,32 @@ public final class StatusTable {
         }
     }
 
-    /** Adds what was done to a member on purpose. Its row still shows how it answers. */
+    /**
+     * Adds what was done on purpose. A member's row still shows how it answers; a simulated node
+     * gets a row of its own.
+     */
     public void fault(String member, String words) {
+        if (rows.stream().noneMatch(row -> row.name().equals(member))) {
+            rows.add(new ComponentHealth(member, false, words, "-", "-", "-"));
+        }
         notes.add(
                 "%s was %s on purpose; `jarnetes member mend` undoes that"
                         .formatted(member, words));
+    }
+
+    /** Marks the members that call themselves healthy, although they aren't one cluster. */
+    public void split(String sentence) {
+        rows.replaceAll(row ->
+                row.name().startsWith("etcd-") && !row.version().equals("-")
+                        ? new ComponentHealth(
+                                row.name(),
+                                false,
+                                "not one cluster",
+                                row.leader(),
+                                row.version(),
+                                row.address())
+                        : row);
+        notes.add(sentence);
     }
 
     public boolean healthy() {

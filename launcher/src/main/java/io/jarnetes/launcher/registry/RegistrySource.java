@@ -12,7 +12,6 @@ import io.jarnetes.launcher.commands.OwnFlags;
 import io.jarnetes.launcher.components.CommandLines;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
-import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
@@ -143,7 +142,7 @@ final class RegistrySource {
      * own, the default data directory, those beside the files in etcdctl's variables.
      */
     StoredValues valuesOf(Backup backup, Map<String, String> env) {
-        Path keys = OwnFlags.directory(dataDir).resolve("pki").resolve(KEYS);
+        Path keys = Remembered.read(OwnFlags.directory(dataDir)).encryptionConfig();
         if (!dataDir.changed() && backup.encryption() != null) {
             keys = backup.encryption();
         } else if (!dataDir.changed() && !Files.isReadable(keys)) {
@@ -198,12 +197,7 @@ final class RegistrySource {
     Source running(Path dir) {
         Remembered remembered = Remembered.read(dir);
         UpOptions options = remembered.lastStart();
-        CommandLines lines =
-                new CommandLines(
-                        options,
-                        Ports.plan(options, remembered.peerPorts()),
-                        dir,
-                        remembered.identity());
+        CommandLines lines = CommandLines.ofLastStart(dir, remembered);
         Path pki = lines.pki();
         Security security =
                 new Security(
@@ -214,7 +208,7 @@ final class RegistrySource {
                         "");
         return new Source(
                 config(lines.etcdEndpoints(), options.insecureEtcd() ? null : security, null),
-                given(encryption, pki.resolve(KEYS)));
+                given(encryption, remembered.encryptionConfig()));
     }
 
     private Source elsewhere(List<String> urls, Map<String, String> env) {
@@ -246,7 +240,17 @@ final class RegistrySource {
         if (!kubeconfig.isEmpty()) {
             places.add(Path.of(kubeconfig).resolveSibling(KEYS));
         }
-        return places.stream().filter(Files::isReadable).findFirst().orElse(null);
+        return places.stream()
+                .map(RegistrySource::inUse)
+                .filter(Files::isReadable)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The API server of {@code up} may have been given other keys than those in its folder. */
+    private static Path inUse(Path keys) {
+        Remembered up = Remembered.read(keys.resolveSibling("..").normalize());
+        return up.exists() ? up.encryptionConfig() : keys;
     }
 
     private static @Nullable Path given(Flag<String> flag, @Nullable Path otherwise) {

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.launcher.Progress;
+import io.jarnetes.launcher.components.CommandLines;
 import io.jarnetes.launcher.components.Components;
 import io.jarnetes.launcher.components.EtcdMembers;
+import io.jarnetes.launcher.components.Switches;
 import io.jarnetes.launcher.console.ConsoleFlags.Choice;
 import io.jarnetes.launcher.console.ConsoleFlags.Mode;
+import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.faults.Controls;
 import io.jarnetes.net.client.UrlClient;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -44,7 +48,9 @@ class UpConsoleTest {
                         },
                         _ -> {},
                         _ -> {});
-        console.open(dir, members, none, Progress.silent());
+        Switches switches =
+                new Switches(none, CommandLines.ofLastStart(dir, Remembered.read(dir)), _ -> {});
+        console.open(dir, new Controls(members, none, switches, _ -> {}), Progress.silent());
         return console;
     }
 
@@ -72,11 +78,11 @@ class UpConsoleTest {
     void onlyATerminalGetsTheTokenWhichIsNewAtEachStart() throws IOException {
         open(Mode.ON, 0, false).close(Progress.silent());
         String old = read("console.token");
-        UpConsole console = open(Mode.ON, 0, false);
+        open(Mode.ON, 0, false);
         String token = read("console.token");
         assertThat(token).isNotEqualTo(old);
-        assertThat(console.line(dir, true)).contains("/?token=" + token);
-        assertThat(console.line(dir, false)).contains("console.url").doesNotContain(token);
+        assertThat(UpConsole.line(dir, true)).contains("/?token=" + token);
+        assertThat(UpConsole.line(dir, false)).contains("console.url").doesNotContain(token);
         assertThat(members.tap().isOn()).isFalse();
     }
 
@@ -97,7 +103,8 @@ class UpConsoleTest {
                     .contains("read-only");
         }
         close();
-        assertThat(open(Mode.OFF, 0, false).line(dir, true)).isEmpty();
+        open(Mode.OFF, 0, false);
+        assertThat(UpConsole.line(dir, true)).isEmpty();
         assertThat(dir.toFile().list()).containsExactlyInAnyOrder("logs", "jarnetes.control");
     }
 }

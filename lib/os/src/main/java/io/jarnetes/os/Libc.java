@@ -80,6 +80,10 @@ final class Libc {
         call("close", descriptor, 0, 0);
     }
 
+    static void newSession() throws IOException {
+        call("setsid", 0, 0, 0).orThrow("setsid");
+    }
+
     static void truncate(int descriptor, long size) throws IOException {
         call("ftruncate", descriptor, size, 0).orThrow("ftruncate");
     }

@@ -77,6 +77,12 @@ public sealed interface Platform permits Unix, Windows {
     /** Makes a command run only on idle processors. This process may lose its priority too. */
     List<String> withLowPriority(List<String> command);
 
+    /**
+     * Lets this process outlive its terminal, and keeps that terminal's Ctrl-C from it. Java must
+     * have started it, with all its standard streams redirected.
+     */
+    void leaveTerminal() throws IOException;
+
     /** The width of the terminal on standard output; empty for a pipe or a file. */
     OptionalInt terminalColumns();
 

@@ -77,6 +77,11 @@ abstract sealed class Unix implements Platform permits Linux, MacOs {
     }
 
     @Override
+    public void leaveTerminal() throws IOException {
+        Libc.newSession();
+    }
+
+    @Override
     public OptionalInt terminalColumns() {
         ProcessBuilder size = new ProcessBuilder("sh", "-c", "test -t 1 && stty size <&1 >&2");
         return columns(run(size.redirectOutput(Redirect.INHERIT)).orElse(""));

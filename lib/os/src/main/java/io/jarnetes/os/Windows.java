@@ -173,6 +173,10 @@ final class Windows implements Platform {
         return command;
     }
 
+    /** Java gives such a process a console of its own, which has no window. */
+    @Override
+    public void leaveTerminal() {}
+
     @Override
     public OptionalInt terminalColumns() {
         return Kernel32.columns();

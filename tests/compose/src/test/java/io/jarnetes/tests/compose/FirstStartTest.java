@@ -37,6 +37,10 @@ class FirstStartTest {
     private static final String TOOLS =
             "docker compose run --rm -T -e ETCDCTL_DIAL_TIMEOUT=60s -e ETCDCTL_COMMAND_TIMEOUT=60s tools ";
 
+    private static final String COURSES_BACKUP =
+            "pki=/etc/kubernetes/pki/etcd; ETCDCTL_API=3 etcdctl --endpoints=${ETCDCTL_ENDPOINTS%%,*}"
+                    + " --cacert=$pki/ca.crt --cert=$pki/server.crt --key=$pki/server.key snapshot save /tmp/f";
+
     private static final String LAST_LINE = "To start it over: docker compose down --volumes";
     private static final Pattern NEXT = Pattern.compile("Then type:\n\n((?:  .*\n)+)");
 
@@ -129,6 +133,7 @@ class FirstStartTest {
         assertThat(askTheConsole(".")).contains("\"inProcess\":true");
         String variables = ". compose/06-all-in-one/jarnetes-data/jarnetes.env && cd / && ";
         student.ok(variables + "kubectl create configmap kept");
+        student.ok(TOOLS + "bash -ec '" + COURSES_BACKUP + "; jarnetes snapshot save first'");
         String keys = variables + "etcdctl get /registry/configmaps/default --prefix --keys-only";
         student.ok("docker compose down");
         // The lab's own folder has the same data, and builds nothing again.
@@ -136,11 +141,22 @@ class FirstStartTest {
                 .doesNotContain("naming to");
         assertThat(student.ok(keys)).contains("/kept");
         student.ok("docker compose down --volumes");
-        student.ok("LAB_ADDRESS=127.0.0.2 SAN=127.0.0.2 docker compose up -d --wait");
+        student.ok(
+                """
+                echo '{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}' > compose/06-all-in-one/policy.yaml
+                UP_FLAGS='--kube-apiserver-arg=audit-policy-file=/lab/policy.yaml --kube-apiserver-arg=audit-log-path=/data/jarnetes-data/audit.log' \
+                LAB_ADDRESS=127.0.0.2 SAN=127.0.0.2 docker compose up -d --wait && rm compose/06-all-in-one/policy.yaml
+                """);
         String remote = "compose/06-all-in-one/jarnetes-data/pki/remote.kubeconfig";
         assertThat(student.ok("kubectl --kubeconfig=" + remote + " get nodes,configmaps"))
                 .contains("node-0")
                 .doesNotContain("kept");
+        student.ok("grep -q /api/v1/nodes compose/06-all-in-one/jarnetes-data/audit.log");
+        assertThat(
+                        student.ok(
+                                TOOLS
+                                        + "bash -ec 'jarnetes snapshot restore first; k get configmaps'"))
+                .contains("the control plane is ready", "\nkept ");
 
         String other = student.ok("docker create --network=none jarnetes").strip();
         student.startOver();

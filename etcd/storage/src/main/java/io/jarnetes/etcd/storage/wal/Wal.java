@@ -48,6 +48,24 @@ public final class Wal implements AutoCloseable {
         return !SegmentName.list(disk, directory).isEmpty();
     }
 
+    /** What the log was created with; reads only its first records, and takes no lock. */
+    public static byte[] metadata(Disk disk, Path directory) {
+        List<SegmentName> names = SegmentName.list(disk, directory);
+        if (names.isEmpty()) {
+            throw new DiskException(directory, "there is no log here");
+        }
+        try (DiskFile file =
+                disk.open(directory.resolve(names.getFirst().fileName()), OpenMode.READ)) {
+            RecordReader reader = new RecordReader(file, true, new Crc32cChain());
+            while (reader.next() instanceof RecordReader.Found(Record record)) {
+                if (record.type() == Frame.METADATA) {
+                    return Proto.copy(record.data());
+                }
+            }
+            throw reader.corrupt("the log has no metadata");
+        }
+    }
+
     /** Creates a log that starts at entry 1; the directory must not contain one. */
     public static Wal create(Disk disk, Path directory, byte[] metadata, WalOptions options) {
         if (exists(disk, directory)) {

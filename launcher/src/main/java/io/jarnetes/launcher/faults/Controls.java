@@ -1,0 +1,15 @@
+package io.jarnetes.launcher.faults;
+
+import io.jarnetes.launcher.components.Components;
+import io.jarnetes.launcher.components.EtcdMembers;
+import io.jarnetes.launcher.components.Switches;
+import java.util.function.Consumer;
+
+/**
+ * The parts of a running control plane that commands and the console act on.
+ *
+ * @param restore takes the name of a folder with restored data, and returns when the control plane
+ *     is ready on that data
+ */
+public record Controls(
+        EtcdMembers members, Components components, Switches switches, Consumer<String> restore) {}
