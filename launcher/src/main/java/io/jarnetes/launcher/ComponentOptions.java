@@ -11,8 +11,10 @@ import java.util.Map;
  * @param apiOnly whether only etcd and the API server run
  * @param args for each of {@link #PROGRAMS}, flags as {@code NAME=VALUE} or {@code NAME+=VALUE},
  *     with or without leading dashes
+ * @param checkPods whether simulated nodes check Pods as a kubelet does, and have metrics. If not,
+ *     Pods become ready whatever they refer to or run
  */
-public record ComponentOptions(boolean apiOnly, Map<String, List<String>> args) {
+public record ComponentOptions(boolean apiOnly, Map<String, List<String>> args, boolean checkPods) {
 
     public static final List<String> PROGRAMS =
             List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
@@ -31,6 +33,11 @@ public record ComponentOptions(boolean apiOnly, Map<String, List<String>> args) 
             }
         });
         args = Map.copyOf(given);
+    }
+
+    /** Options without checks of Pods. */
+    public ComponentOptions(boolean apiOnly, Map<String, List<String>> args) {
+        this(apiOnly, args, false);
     }
 
     public List<String> args(String program) {

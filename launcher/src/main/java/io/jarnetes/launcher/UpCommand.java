@@ -340,11 +340,12 @@ final class UpCommand extends OwnCommand {
         oneOf(mediaType, MEDIA_TYPES);
         BindAddress.of(bindAddress.get());
         Hosts.checkSans(sans.get());
+        boolean checks = running ? before.components().checkPods() : !temporary.get();
         boolean free = ephemeral.get() && !running;
         UpOptions usual =
                 before.withMembers(chosen(members, before.members()))
                         .withWorkers(workers.options(before.workers()))
-                        .withComponents(components.options(before.components()));
+                        .withComponents(components.options(before.components(), checks));
         return new UpOptions(
                 dir,
                 usual.members(),

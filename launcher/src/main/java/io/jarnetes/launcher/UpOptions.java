@@ -214,7 +214,7 @@ public record UpOptions(
         return TEN_THOUSANDS.stream().limit(members).map(digit -> digit * 10_000 + first).toList();
     }
 
-    /** The options of {@code up} without flags. */
+    /** The options of {@code up --check-pods=false}; see {@link #withCheckedPods}. */
     public static UpOptions usual(Path dataDir) {
         return new UpOptions(
                 dataDir,
@@ -322,6 +322,11 @@ public record UpOptions(
                 sans,
                 workers,
                 chosen);
+    }
+
+    /** The same options with nodes that check Pods, as those of {@code up} do. */
+    public UpOptions withCheckedPods() {
+        return withComponents(new ComponentOptions(components.apiOnly(), components.args(), true));
     }
 
     /** Where the API server listens. Real workers must reach it, but not etcd. */

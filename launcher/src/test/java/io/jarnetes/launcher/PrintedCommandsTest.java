@@ -91,6 +91,15 @@ class PrintedCommandsTest {
     }
 
     @Test
+    void podsAreCheckedExceptInTemporaryControlPlanes() throws Exception {
+        String off = "--check-pods=false";
+        assertThat(words("node")).isNotEmpty().doesNotContain(off);
+        assertThat(words("node", off)).contains(off);
+        assertThat(words("node", "--temporary")).contains(off);
+        assertThat(words("node", "--temporary", "--check-pods")).doesNotContain(off);
+    }
+
+    @Test
     void ourFlagsGiveWayToThoseThatContradictThem() throws Exception {
         assertThat(
                         words(

@@ -3,109 +3,153 @@ package io.jarnetes.node;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
-import io.jarnetes.kubemodel.parts.Container;
-import io.jarnetes.kubemodel.parts.ContainerStatus;
+import io.jarnetes.node.PodContainer.Role;
 import io.jarnetes.text.Digests;
 import java.time.Instant;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Builds an entry of status.containerStatuses. Identifiers are hashes of what they identify. */
+/** A container's entry in its pod's next status. Identifiers are hashes of what they identify. */
 final class ContainerReport {
 
-    private ContainerReport() {}
+    private final PodContainer container;
+    private final Instant now;
+    private final ObjectNode tree;
 
-    /** The entry of a container, without a state yet. */
-    static ObjectNode of(KubeObject pod, Container container, Instant now) {
-        String name = container.name();
-        String image = container.image();
-        ObjectNode status =
-                Json.of(
-                        "name",
-                        name,
-                        "image",
-                        image,
-                        "imageID",
-                        repository(image) + "@sha256:" + Digests.sha256Hex(image),
-                        "containerID",
-                        "simulated://" + Digests.sha256Hex(pod.uid() + "/" + name + "/" + now),
-                        "restartCount",
-                        0,
-                        "lastState",
-                        Trees.object());
-        resources(status, container);
-        return status;
+    ContainerReport(PodContainer container, Instant now) {
+        this.container = container;
+        this.now = now;
+        if (container.status() instanceof ObjectNode known) {
+            tree = known.deepCopy();
+        } else {
+            tree = Json.of("name", container.name(), "imageID", "", "restartCount", 0);
+            tree.putObject("lastState");
+            create();
+        }
+    }
+
+    ObjectNode tree() {
+        return tree;
+    }
+
+    boolean running() {
+        return Trees.present(tree, "state", "running");
+    }
+
+    boolean terminated() {
+        return Trees.present(tree, "state", "terminated");
+    }
+
+    boolean waiting() {
+        return !running() && !terminated();
+    }
+
+    boolean hasRun() {
+        return !waiting() || Trees.present(tree, "lastState", "terminated");
+    }
+
+    boolean started() {
+        return Trees.flag(tree, "started");
+    }
+
+    boolean ready() {
+        return Trees.flag(tree, "ready");
+    }
+
+    String id() {
+        return Trees.text(tree, "containerID");
+    }
+
+    /** The end of its latest run; missing if it has never ended. */
+    JsonNode end() {
+        return Trees.at(tree, terminated() ? "state" : "lastState", "terminated");
+    }
+
+    int exitCode() {
+        return Trees.integer(end(), 0, "exitCode");
+    }
+
+    /** Reports that it waits for its turn. */
+    void create() {
+        await(
+                container.pod().initContainers().isEmpty()
+                        ? "ContainerCreating"
+                        : "PodInitializing",
+                "");
+    }
+
+    void await(String reason, String message) {
+        if (!hasRun()) {
+            tree.put("image", container.spec().image());
+        }
+        ObjectNode why = Json.of("reason", reason);
+        Trees.putUnlessEmpty(why, "message", message);
+        state("waiting", why);
+    }
+
+    void run() {
+        String image = container.spec().image();
+        int restarts = Trees.integer(tree, 0, "restartCount") + (hasRun() ? 1 : 0);
+        if (!hasRun()) {
+            resources();
+        }
+        String run = container.pod().uid() + "/" + container.name() + "/" + restarts + "/" + now;
+        tree.put("image", image)
+                .put("imageID", Images.repository(image) + "@sha256:" + Digests.sha256Hex(image))
+                .put("containerID", "simulated://" + Digests.sha256Hex(run))
+                .put("restartCount", restarts);
+        state("running", Json.of("startedAt", KubeObject.time(now)));
+    }
+
+    void probed(boolean started, boolean ready) {
+        if (container.role() != Role.EPHEMERAL) {
+            tree.put("started", started).put("ready", ready && container.role() != Role.INIT);
+        }
+    }
+
+    /** Ends the present run. */
+    void exit(int code) {
+        String started = Trees.text(tree, "state", "running", "startedAt");
+        ObjectNode end = Json.of("exitCode", code, "reason", code == 0 ? "Completed" : "Error");
+        end.put("startedAt", started.isEmpty() ? KubeObject.time(now) : started);
+        end.put("finishedAt", KubeObject.time(now)).put("containerID", id());
+        state("terminated", end);
+        tree.put("ready", container.role() == Role.INIT && code == 0);
+    }
+
+    /** Ends a container that waits, because its pod ends. */
+    void abandon() {
+        state(
+                "terminated",
+                hasRun()
+                        ? end().deepCopy()
+                        : Json.of(
+                                "exitCode", RunTime.KILLED,
+                                "reason", "ContainerStatusUnknown",
+                                "message",
+                                        "The container could not be located when the pod was terminated"));
+    }
+
+    private void state(String kind, JsonNode details) {
+        if (terminated()) {
+            tree.set("lastState", tree.get("state"));
+        }
+        tree.set("state", Json.of(kind, details));
+        tree.put("ready", false);
+        probed(false, false);
     }
 
     /** Reports that the container has all the resources in its spec. */
-    static void resources(ObjectNode status, Container container) {
-        JsonNode resources = container.resources();
-        if (resources.isEmpty()) {
-            status.remove("resources");
+    void resources() {
+        set("resources", container.spec().resources());
+        set("allocatedResources", container.spec().requests());
+    }
+
+    private void set(String field, JsonNode value) {
+        if (value.isEmpty()) {
+            tree.remove(field);
         } else {
-            status.set("resources", resources.deepCopy());
+            tree.set(field, value.deepCopy());
         }
-        JsonNode requests = container.requests();
-        if (requests.isEmpty()) {
-            status.remove("allocatedResources");
-        } else {
-            status.set("allocatedResources", requests.deepCopy());
-        }
-    }
-
-    /**
-     * The image without its tag. The last colon separates the tag, unless it belongs to the
-     * registry's port.
-     */
-    private static String repository(String image) {
-        int colon = image.lastIndexOf(':');
-        return colon > image.lastIndexOf('/') ? image.substring(0, colon) : image;
-    }
-
-    /**
-     * @param before the container's previous status
-     * @param lastExit the exit code of its last run, if it ended and is restarted
-     */
-    static void run(
-            ObjectNode status, ContainerStatus before, @Nullable Integer lastExit, Instant now) {
-        int restarts = before.restartCount();
-        if (lastExit != null) {
-            restarts++;
-            status.set("lastState", Json.of("terminated", terminated(before, lastExit, now)));
-        }
-        status.put("restartCount", restarts);
-        status.put("ready", true);
-        status.put("started", true);
-        status.set("state", Json.of("running", Json.of("startedAt", KubeObject.time(now))));
-    }
-
-    static void end(ObjectNode status, ContainerStatus before, int code, Instant now) {
-        String id = before.containerId();
-        Trees.putUnlessEmpty(status, "containerID", id);
-        status.put("restartCount", before.restartCount());
-        if (before.lastState() instanceof ObjectNode last) {
-            status.set("lastState", last.deepCopy());
-        }
-        status.put("ready", false);
-        status.put("started", false);
-        ObjectNode terminated = terminated(before, code, now);
-        terminated.put("containerID", new ContainerStatus(status).containerId());
-        status.set("state", Json.of("terminated", terminated));
-    }
-
-    private static ObjectNode terminated(ContainerStatus before, int code, Instant now) {
-        String started = before.startedAt();
-        return Json.of(
-                "exitCode",
-                code,
-                "reason",
-                code == 0 ? "Completed" : "Error",
-                "startedAt",
-                started.isEmpty() ? KubeObject.time(now) : started,
-                "finishedAt",
-                KubeObject.time(now),
-                "containerID",
-                before.containerId());
     }
 }

@@ -16,14 +16,13 @@ import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.kubemodel.objects.Pod;
-import io.jarnetes.kubemodel.parts.Container;
 import io.jarnetes.node.SimulatedNodesConfig.SimulatedNode;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
@@ -49,17 +48,14 @@ final class NodeAgent implements AutoCloseable {
     private final NodeStatus nodeStatus;
     private final Informer pods;
     private final PodAdmission admission;
-    private final PodEvents podEvents;
     private final NodeLogs logs;
     private final boolean tainted;
+    private final boolean checks;
     private final ReconcileLoop<String> loop;
 
-    /**
-     * When this node saw each pod's deletion and started its containers, by the monotonic clock.
-     */
-    private final Map<String, Instant> deletions = new ConcurrentHashMap<>();
+    /** By the pods' UIDs. */
+    private final Map<String, PodMemory> memories = new ConcurrentHashMap<>();
 
-    private final Map<String, Instant> starts = new ConcurrentHashMap<>();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final Tasks tasks;
     private final Thread thread;
@@ -77,6 +73,7 @@ final class NodeAgent implements AutoCloseable {
         String version = config.kubeletVersion();
         this.node = node;
         this.tainted = config.tainted();
+        this.checks = config.checkPods();
 
         this.clock = time.clock();
         this.monotonic = time.monotonic();
@@ -114,10 +111,9 @@ final class NodeAgent implements AutoCloseable {
                         "fieldSelector=spec.nodeName%3D" + node.name(),
                         log,
                         supervisor);
-        this.admission = new PodAdmission(pods, () -> new Node(nodeStatus.read()));
-        this.logs = new NodeLogs(node.name(), client, pods);
+        this.admission = new PodAdmission(pods, checks, () -> new Node(nodeStatus.read()));
+        this.logs = new NodeLogs(node.name(), client, pods, checks, clock);
         logServer.add(logs);
-        this.podEvents = new PodEvents(events);
         this.loop =
                 new ReconcileLoop<>(
                         "pods-" + node.name(), POD_WORKERS, time, log, supervisor, this::reconcile);
@@ -217,68 +213,65 @@ final class NodeAgent implements AutoCloseable {
     }
 
     private void advance(Pod pod) {
-        String key = pod.key();
-        Instant now = clock.instant();
-        Instant tick = monotonic.instant();
-        if (pod.deleting()) {
-            deletions.putIfAbsent(pod.uid(), tick);
-        }
-        PodLifecycle.Host host = new PodLifecycle.Host(addresses.node(), address(pod));
-        boolean resized = pod.running() && PodResize.isWanted(pod);
-        String refusal = resized ? refusal(pod) : null;
-        PodLifecycle.Step step =
-                PodLifecycle.step(
-                        pod,
-                        host,
-                        new PodLifecycle.Seen(
-                                ago(deletions, pod, tick, now),
-                                ago(starts, pod, tick, now),
-                                refusal),
-                        now);
+        PodMemory memory =
+                memories.getOrDefault(pod.uid(), new PodMemory()).next(monotonic.instant());
+        PodLifecycle.Host host =
+                new PodLifecycle.Host(
+                        addresses.node(),
+                        address(pod),
+                        checks,
+                        (resource, name) -> find(resource, pod.namespace(), name),
+                        pod.running() && PodResize.isWanted(pod) ? refusal(pod) : null);
+        PodLifecycle.Step step = PodLifecycle.step(pod, host, memory, clock.instant());
         try {
             ObjectNode status = step.status();
             if (status != null) {
                 write(pod, status);
             }
-            if (step.started()) {
-                starts.put(pod.uid(), tick);
-                podEvents.started(pod);
-            }
-            if (status != null && !pod.deleting()) {
-                for (Container container : PodLifecycle.newDebugging(pod)) {
-                    podEvents.started(pod, "spec.ephemeralContainers", container);
-                }
-                if (MissingImages.holdUp(pod) && pod.startTime().isEmpty()) {
-                    podEvents.imagesMissing(pod);
-                }
-                if (resized) {
-                    podEvents.resized(pod, refusal);
-                }
+            remember(pod, memory);
+            for (PodEvents.Event event : step.events()) {
+                ObjectNode about = EventRecorder.reference(pod, event.fieldPath());
+                events.record(about, event.type(), event.reason(), "", event.message());
             }
             if (step.remove()) {
                 remove(pod);
             }
-            log.debug("Pod", "pod", key, "version", pod.resourceVersion(), "phase", pod.phase());
+            log.debug(
+                    "Pod",
+                    "pod",
+                    pod.key(),
+                    "version",
+                    pod.resourceVersion(),
+                    "phase",
+                    pod.phase());
         } catch (ApiException e) {
             if (e.notFound()) {
                 return;
             }
             throw e;
         }
-        Duration again = step.again();
+        Duration again = memory.again();
         if (again != null) {
-            loop.addAfter(key, again);
+            loop.addAfter(pod.key(), again);
         }
     }
 
-    /**
-     * Converts a monotonic instant to the time of day as it is set now, so that setting the clock
-     * doesn't prolong anything.
-     */
-    private static @Nullable Instant ago(
-            Map<String, Instant> ticks, KubeObject pod, Instant tick, Instant now) {
-        Instant then = ticks.get(pod.uid());
-        return then == null ? null : now.minus(Duration.between(then, tick));
+    private void remember(Pod pod, PodMemory memory) {
+        memories.put(pod.uid(), memory);
+        // The pod may have gone during its step.
+        if (pods.get(pod.key()).filter(now -> now.uid().equals(pod.uid())).isEmpty()) {
+            memories.remove(pod.uid());
+        }
+    }
+
+    private Optional<KubeObject> find(Resource resource, String namespace, String name) {
+        try {
+            return client.find(resource, namespace, name);
+        } catch (ApiException e) {
+            String message = String.valueOf(e.getMessage());
+            // The Node authorizer may learn of a binding a moment later than the node.
+            throw message.contains("no relationship found") ? ApiException.retryLater(message) : e;
+        }
     }
 
     private @Nullable String refusal(Pod pod) {
@@ -325,7 +318,7 @@ final class NodeAgent implements AutoCloseable {
         client.close();
     }
 
-    /** Enqueues pods, and records an event for each container that is stopped. */
+    /** Enqueues pods, and forgets those that are gone. */
     private final class PodHandler implements Informer.Handler {
 
         @Override
@@ -335,17 +328,6 @@ final class NodeAgent implements AutoCloseable {
 
         @Override
         public void updated(KubeObject before, KubeObject after) {
-            if (after.deleting() && !before.deleting() && !new Pod(after).finished()) {
-                for (Container container : new Pod(after).containers()) {
-                    String name = container.name();
-                    events.record(
-                            EventRecorder.reference(after, "spec.containers{" + name + "}"),
-                            "Normal",
-                            "Killing",
-                            "",
-                            "Stopping container " + name);
-                }
-            }
             loop.add(after.key());
             logs.changed(after);
         }
@@ -353,8 +335,7 @@ final class NodeAgent implements AutoCloseable {
         @Override
         public void deleted(KubeObject pod) {
             logs.changed(pod);
-            deletions.remove(pod.uid());
-            starts.remove(pod.uid());
+            memories.remove(pod.uid());
             admission.forget(pod.uid());
             synchronized (addresses) {
                 addresses.release(pod.uid());

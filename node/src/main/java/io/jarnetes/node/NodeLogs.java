@@ -4,12 +4,16 @@ import io.jarnetes.base.tls.Subjects;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
+import io.jarnetes.kubeclient.StoppedException;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
-import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.net.server.ResponseWriter;
 import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,14 +34,18 @@ final class NodeLogs {
     private final String node;
     private final ApiClient client;
     private final Informer pods;
+    private final boolean checks;
+    private final Clock clock;
 
     /** Wakes each request that follows a log, with the key of its Pod. */
     private final Map<Semaphore, String> followers = new ConcurrentHashMap<>();
 
-    NodeLogs(String node, ApiClient client, Informer pods) {
+    NodeLogs(String node, ApiClient client, Informer pods, boolean checks, Clock clock) {
         this.node = node;
         this.client = client;
         this.pods = pods;
+        this.checks = checks;
+        this.clock = clock;
     }
 
     Optional<KubeObject> pod(String namespace, String name) {
@@ -85,23 +93,63 @@ final class NodeLogs {
      * @throws IllegalArgumentException if the container has no log yet; nothing has been sent then
      */
     void send(KubeObject known, String container, LogOptions options, ResponseWriter response) {
-        JsonNode pod = current(known).orElse(known).tree();
-        JsonNode state = SimulatedLog.state(pod, container, options.previous());
-        byte[] text = SimulatedLog.text(SimulatedLog.lines(pod, container, state), options);
-        response.start(200, List.of(Map.entry("Content-Type", "text/plain")));
-        response.write(text);
-        LogOptions rest = options.after(text.length);
-        if (options.follow() && state.has("running") && !rest.isExhausted()) {
-            response.flush();
-            JsonNode ended =
-                    Trees.find(awaitChange(known, container, state, response), "terminated");
-            if (ended != null
-                    && Trees.text(ended, "startedAt")
-                            .equals(Trees.text(state, "running", "startedAt"))) {
-                response.write(SimulatedLog.text(List.of(SimulatedLog.ending(ended)), rest));
+        Semaphore changes = new Semaphore(0);
+        followers.put(changes, known.key());
+        try {
+            Pod pod = new Pod(current(known).orElse(known));
+            JsonNode state = SimulatedLog.state(pod, container, options.previous());
+            response.onClose(changes::release);
+            response.start(200, List.of(Map.entry("Content-Type", "text/plain")));
+            LogOptions rest = options;
+            int sent = 0;
+            while (state != null && !response.closed()) {
+                List<SimulatedLog.Line> lines = SimulatedLog.lines(pod, container, state, checks);
+                int due =
+                        Math.max(
+                                sent,
+                                state.has("running")
+                                        ? due(lines, SimulatedLog.startOf(state))
+                                        : lines.size());
+                byte[] text =
+                        SimulatedLog.text(lines.stream().limit(due).skip(sent).toList(), rest);
+                response.write(text);
+                rest = rest.after(text.length);
+                sent = due;
+                if (!options.follow() || !state.has("running") || rest.isExhausted()) {
+                    break;
+                }
+                response.flush();
+                await(changes, sent < lines.size() ? lines.get(sent).time() : null);
+                state = later(pod, container, state);
             }
+            response.end();
+        } finally {
+            followers.remove(changes);
         }
-        response.end();
+    }
+
+    /** How many lines a running container has written. */
+    private int due(List<SimulatedLog.Line> lines, Instant start) {
+        Instant now = clock.instant();
+        // The first lines count even if the clock has been set back.
+        return (int)
+                lines.stream()
+                        .takeWhile(line -> !line.time().isAfter(now) || line.time().equals(start))
+                        .count();
+    }
+
+    /**
+     * @param limit null to wait only for a change
+     */
+    private void await(Semaphore changes, @Nullable Instant limit) {
+        Duration left = limit == null ? Script.FOREVER : Duration.between(clock.instant(), limit);
+        try {
+            var _ = changes.tryAcquire(left.toMillis() + 1, TimeUnit.MILLISECONDS);
+            changes.drainPermits();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StoppedException();
+        }
     }
 
     /** Not from the informer, which may be behind the status that the client has seen. */
@@ -115,29 +163,21 @@ final class NodeLogs {
         }
     }
 
-    /** The container's next state; null if it has none, or the client is gone. */
-    private @Nullable JsonNode awaitChange(
-            KubeObject pod, String container, JsonNode before, ResponseWriter response) {
-        Semaphore changes = new Semaphore(0);
-        followers.put(changes, pod.key());
-        response.onClose(changes::release);
-        try {
-            while (!response.closed()) {
-                JsonNode state =
-                        current(pod)
-                                .map(now -> SimulatedLog.state(now.tree(), container, false))
-                                .orElse(null);
-                if (!before.equals(state)) {
-                    return state;
-                }
-                changes.acquireUninterruptibly();
-                changes.drainPermits();
-            }
+    /** The present state of the same run of a container; null if it is gone. */
+    private @Nullable JsonNode later(Pod pod, String container, JsonNode before) {
+        Pod now = current(pod).map(Pod::new).orElse(null);
+        if (now == null) {
             return null;
+        }
+        try {
+            JsonNode state = SimulatedLog.state(now, container, false);
+            Instant start = SimulatedLog.startOf(before);
+            if (!SimulatedLog.startOf(state).equals(start)) {
+                state = SimulatedLog.state(now, container, true);
+            }
+            return SimulatedLog.startOf(state).equals(start) ? state : null;
         } catch (IllegalArgumentException _) {
             return null;
-        } finally {
-            followers.remove(changes);
         }
     }
 }

@@ -59,6 +59,11 @@ public final class NodeProgram implements Program {
                     "tainted",
                     false,
                     "Register with the taint jarnetes.io/simulated=true:NoSchedule, for clusters that have real nodes too.");
+    private final Flag<Boolean> checkPods =
+            flags.bool(
+                    "check-pods",
+                    true,
+                    "Check Pods as a kubelet does; if false, they become ready whatever they refer to or run.");
     private final Flag<Integer> verbosity = flags.integer("v", 0, "Log verbosity.");
     private final Flag<Boolean> help = flags.bool("help", false, "Print this text.");
 
@@ -111,7 +116,8 @@ public final class NodeProgram implements Program {
                                 ? null
                                 : KubeConfig.load(Path.of(volumes.get()), log),
                         logAddress(),
-                        tainted.get());
+                        tainted.get(),
+                        checkPods.get());
         try (SimulatedNodes running = SimulatedNodes.start(config, invocation.time(), log)) {
             activities = running.supervisor()::activities;
             running.ready().thenRun(() -> log.info("Nodes are ready", "count", nodes.size()));

@@ -23,15 +23,18 @@ final class PodAdmission {
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private final Informer pods;
+    private final boolean checks;
     private final Supplier<Node> node;
     private final Set<String> accepted = ConcurrentHashMap.newKeySet();
     private final Map<String, Instant> waiting = new ConcurrentHashMap<>();
 
     /**
+     * @param checks see {@link SimulatedNodesConfig#checkPods}
      * @param node reads the Node from the server
      */
-    PodAdmission(Informer pods, Supplier<Node> node) {
+    PodAdmission(Informer pods, boolean checks, Supplier<Node> node) {
         this.pods = pods;
+        this.checks = checks;
         this.node = node;
     }
 
@@ -39,6 +42,10 @@ final class PodAdmission {
     Optional<Rejection> admit(Pod pod) {
         if (isAccepted(pod) || pod.finished() || pod.deleting()) {
             return Optional.empty();
+        }
+        Optional<Rejection> refused = checks ? Rejection.ofSpec(pod) : Optional.empty();
+        if (refused.isPresent()) {
+            return refused;
         }
         // A scheduler has checked the same, so its pods don't cost a request for the Node.
         if (pod.conditionTrue("PodScheduled") && HostPort.allOf(pod.spec()).isEmpty()) {

@@ -6,60 +6,82 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Writes the conditions of one pod; unchanged ones keep their transition time. */
 final class PodConditions {
 
+    static final String SANDBOX = "PodReadyToStartContainers";
+
     private final Pod pod;
+    private final ObjectNode status;
     private final Instant now;
 
-    PodConditions(Pod pod, Instant now) {
+    /**
+     * @param status the pod's next status, which is changed
+     */
+    PodConditions(Pod pod, ObjectNode status, Instant now) {
         this.pod = pod;
+        this.status = status;
         this.now = now;
     }
 
     /**
      * Writes all conditions that a kubelet reports.
      *
-     * @param reason why it isn't ready; empty if it is
+     * @param uninitialized the names of the init containers that the others wait for
+     * @param unready the names of the containers that aren't ready
      */
-    void all(ObjectNode status, boolean ready, String reason) {
-        boolean gates = gatesOpen();
-        set(status, "PodReadyToStartContainers", ready, "", "");
-        set(status, "Initialized", true, ready ? "" : reason, "");
-        set(
-                status,
-                "Ready",
-                ready && gates,
-                !ready ? reason : gates ? "" : "ReadinessGatesNotReady",
-                "");
-        set(status, "ContainersReady", ready, reason, "");
-        observed(status);
-    }
-
-    /** The same for a pod whose containers can't start. */
-    void waiting(ObjectNode status, boolean initialized) {
-        set(status, "PodReadyToStartContainers", true, "", "");
-        set(status, "Initialized", initialized, initialized ? "" : "ContainersNotInitialized", "");
-        set(status, "Ready", false, "ContainersNotReady", "");
-        set(status, "ContainersReady", false, "ContainersNotReady", "");
-        observed(status);
-    }
-
-    private void observed(ObjectNode status) {
-        set(status, "PodScheduled", true, "", "");
+    void all(String phase, boolean sandbox, List<String> uninitialized, List<String> unready) {
+        String ended =
+                phase.equals("Succeeded")
+                        ? "PodCompleted"
+                        : phase.equals("Failed") ? "PodFailed" : "";
+        set(SANDBOX, sandbox && ended.isEmpty(), "", "");
+        if (uninitialized.isEmpty()) {
+            set("Initialized", true, phase.equals("Succeeded") ? ended : "", "");
+        } else {
+            set(
+                    "Initialized",
+                    false,
+                    "ContainersNotInitialized",
+                    list("incomplete", uninitialized));
+        }
+        String reason = ended.isEmpty() && !unready.isEmpty() ? "ContainersNotReady" : ended;
+        String message = ended.isEmpty() && !unready.isEmpty() ? list("unready", unready) : "";
+        String gates = closedGates();
+        if (reason.isEmpty() && !gates.isEmpty()) {
+            set("Ready", false, "ReadinessGatesNotReady", gates);
+        } else {
+            set("Ready", reason.isEmpty(), reason, message);
+        }
+        set("ContainersReady", reason.isEmpty(), reason, message);
+        set("PodScheduled", true, "", "");
         if (pod.generation() > 0) {
             status.put("observedGeneration", pod.generation());
         }
     }
 
-    private boolean gatesOpen() {
-        return pod.readinessGates().stream().allMatch(pod::conditionTrue);
+    private static String list(String state, List<String> names) {
+        return "containers with " + state + " status: [" + String.join(" ", names) + "]";
     }
 
-    void set(ObjectNode status, String type, boolean value, String reason, String message) {
+    private String closedGates() {
+        return pod.readinessGates().stream()
+                .filter(gate -> !pod.conditionTrue(gate))
+                .map(gate ->
+                        pod.condition(gate).exists()
+                                ? "the status of pod readiness gate \"%s\" is not \"True\", but %s"
+                                        .formatted(gate, pod.condition(gate).status())
+                                : "corresponding condition of pod readiness gate \"%s\" does not exist."
+                                        .formatted(gate))
+                .collect(Collectors.joining(", "));
+    }
+
+    void set(String type, boolean value, String reason, String message) {
         ArrayNode conditions = status.withArrayProperty("conditions");
         ObjectNode condition = Json.of("type", type, "status", value ? "True" : "False");
         condition.putNull("lastProbeTime");
@@ -82,7 +104,7 @@ final class PodConditions {
         conditions.add(condition);
     }
 
-    static void remove(ObjectNode status, String type) {
+    void remove(String type) {
         status.withArrayProperty("conditions")
                 .removeIf(condition -> new Condition(condition).type().equals(type));
     }

@@ -1,84 +1,86 @@
 package io.jarnetes.node;
 
-import io.jarnetes.kubeclient.EventRecorder;
 import io.jarnetes.kubemodel.objects.Pod;
-import io.jarnetes.kubemodel.parts.Container;
+import io.jarnetes.text.GoQuote;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
 
-/** The events that a kubelet records about its pods. */
-record PodEvents(EventRecorder events) {
+/** Collects the events of one step, which are recorded once its status is written. */
+final class PodEvents {
 
-    void started(Pod pod) {
-        for (Container container : pod.initContainers()) {
-            started(pod, "spec.initContainers", container);
-        }
-        for (Container container : pod.containers()) {
-            started(pod, "spec.containers", container);
-        }
+    /** A lasting failure is reported again, because events expire. */
+    private static final Duration REPEAT = Duration.ofMinutes(10);
+
+    /**
+     * @param fieldPath of a container; empty for the pod
+     */
+    record Event(String fieldPath, String type, String reason, String message) {}
+
+    private final List<Event> events = new ArrayList<>();
+    private final PodMemory memory;
+
+    PodEvents(PodMemory memory) {
+        this.memory = memory;
     }
 
-    void started(Pod pod, String list, Container container) {
-        String image = "\"" + container.image() + "\"";
-        ObjectNode about = EventRecorder.reference(pod, list + "{" + container.name() + "}");
-        if (container.imagePullPolicy().equals("Always")) {
-            events.record(about, "Normal", "Pulling", "", "Pulling image " + image);
-            events.record(
-                    about,
-                    "Normal",
-                    "Pulled",
-                    "",
-                    "Successfully pulled image "
-                            + image
-                            + " in 0s (0s including waiting). Image size: 0 bytes.");
-        } else {
-            events.record(
-                    about,
-                    "Normal",
-                    "Pulled",
-                    "",
-                    "Container image "
-                            + image
-                            + " already present on machine and can be accessed by the pod");
+    List<Event> all() {
+        return events;
+    }
+
+    /**
+     * @param about null for the pod, here and below
+     */
+    void normal(@Nullable PodContainer about, String reason, String message) {
+        events.add(new Event(path(about), "Normal", reason, message));
+    }
+
+    void warning(@Nullable PodContainer about, String reason, String message) {
+        events.add(new Event(path(about), "Warning", reason, message));
+    }
+
+    /** Whether a failure that may last for many steps is to be reported in this one. */
+    boolean isNews(@Nullable PodContainer about, String failure) {
+        return memory.isNew("event " + path(about) + " " + failure, REPEAT);
+    }
+
+    private static String path(@Nullable PodContainer about) {
+        return about == null ? "" : about.fieldPath();
+    }
+
+    void pulled(PodContainer container) {
+        String image = GoQuote.of(container.spec().image());
+        String message =
+                "Container image %s already present on machine and can be accessed by the pod.";
+        if (container.spec().imagePullPolicy().equals("Always")) {
+            normal(container, "Pulling", "Pulling image " + image);
+            message =
+                    "Successfully pulled image %s in 0s (0s including waiting). Image size: 0 bytes.";
         }
-        events.record(about, "Normal", "Created", "", "Container created");
-        events.record(about, "Normal", "Started", "", "Container started");
+        normal(
+                container,
+                "Pulled",
+                message.formatted(image)
+                        + " A simulated node doesn't check that the image exists; the tag"
+                        + " non-existent makes a pull fail.");
+    }
+
+    void started(PodContainer container, String notRun) {
+        normal(container, "Created", "Container created");
+        normal(container, "Started", "Container started on a simulated node. " + notRun);
     }
 
     void resized(Pod pod, @Nullable String refusal) {
         if (refusal != null) {
-            events.warning(
-                    pod,
+            warning(
+                    null,
                     "ResizeDeferred",
                     "Pod resize Deferred: " + PodResize.summary(pod, refusal));
             return;
         }
         String summary = PodResize.summary(pod, "");
-        events.normal(pod, "ResizeStarted", "Pod resize started: " + summary);
-        events.normal(pod, "ResizeCompleted", "Pod resize completed: " + summary);
-    }
-
-    void imagesMissing(Pod pod) {
-        imagesMissing(pod, "spec.initContainers", pod.initContainers());
-        imagesMissing(pod, "spec.containers", pod.containers());
-    }
-
-    private void imagesMissing(Pod pod, String list, List<Container> containers) {
-        for (Container container : containers) {
-            if (MissingImages.lacks(container)) {
-                ObjectNode about =
-                        EventRecorder.reference(pod, list + "{" + container.name() + "}");
-                events.record(
-                        about,
-                        "Warning",
-                        "Failed",
-                        "",
-                        "Failed to pull image \""
-                                + container.image()
-                                + "\": simulated nodes have no images with this tag");
-                events.record(about, "Normal", "BackOff", "", MissingImages.backOff(container));
-            }
-        }
+        normal(null, "ResizeStarted", "Pod resize started: " + summary);
+        normal(null, "ResizeCompleted", "Pod resize completed: " + summary);
     }
 }

@@ -4,350 +4,314 @@ import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
-import io.jarnetes.kubemodel.parts.Container;
-import io.jarnetes.kubemodel.parts.ContainerStatus;
+import io.jarnetes.node.PodContainer.Role;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Decides the next state of a pod on a simulated node; pure. The package's documentation has the
- * rules.
+ * Decides the next state of a pod on a simulated node. Its only I/O is the lookup that it is given.
+ * Whatever takes no time happens in one step, so most pods cost one write.
  */
 final class PodLifecycle {
 
-    /** The longest time between a deletion and the end of a simulated pod. */
+    /** The time between SIGTERM and the end of a simulated container. */
     static final long TERMINATION_MILLIS = 200;
-
-    /** The exit code of a process that SIGKILL ended. */
-    private static final int KILLED = 137;
 
     private static final String RESIZE_PENDING = "PodResizePending";
 
     /** When to try again a resize that didn't fit. */
     private static final Duration RESIZE_AGAIN = Duration.ofSeconds(10);
 
-    private static final String EPHEMERAL = "ephemeralContainerStatuses";
+    private static final int MAX_HOST_NAME_LENGTH = 64;
 
     /**
      * The next step.
      *
      * @param status the status to write; null if it hasn't changed
-     * @param started whether the containers start with this status
      * @param remove whether to remove the pod for good after that
-     * @param again when to decide again; null to wait for the next change
      */
-    record Step(
-            @Nullable ObjectNode status,
-            boolean started,
-            boolean remove,
-            @Nullable Duration again) {}
-
-    /** The addresses of the node and of the pod on it. */
-    record Host(String nodeAddress, String podAddress) {}
+    record Step(@Nullable ObjectNode status, List<PodEvents.Event> events, boolean remove) {}
 
     /**
-     * What the node knows of a pod besides its object.
+     * What the node has for the pod.
      *
-     * @param deletion when this node first saw that the pod is being deleted; null if it isn't
-     * @param start when its containers started; null to use the time in the pod's status
+     * @param checks see {@link SimulatedNodesConfig#checkPods}
      * @param refusal why the node can't grant the resources that the pod requests now; null if it
      *     can
      */
-    record Seen(@Nullable Instant deletion, @Nullable Instant start, @Nullable String refusal) {}
+    record Host(
+            String nodeAddress,
+            String podAddress,
+            boolean checks,
+            References.Lookup lookup,
+            @Nullable String refusal) {}
 
     private final Pod pod;
     private final Host host;
-    private final Seen seen;
+    private final PodMemory memory;
     private final Instant now;
+    private final ObjectNode status;
+    private final PodEvents events;
+    private final References references;
     private final PodConditions conditions;
+    private final List<ContainerLifecycle> containers = new ArrayList<>();
+    private boolean sandbox;
 
-    private PodLifecycle(Pod pod, Host host, Seen seen, Instant now) {
+    private PodLifecycle(Pod pod, Host host, PodMemory memory, Instant now) {
         this.pod = pod;
         this.host = host;
-        this.seen = seen;
+        this.memory = memory;
         this.now = now;
-        this.conditions = new PodConditions(pod, now);
-    }
-
-    static Step step(Pod pod, Host host, Seen seen, Instant now) {
-        return new PodLifecycle(pod, host, seen, now).step();
-    }
-
-    private Step step() {
-        Instant deletionSeen = seen.deletion();
-        boolean finished = pod.finished();
-        if (deletionSeen != null) {
-            return terminate(deletionSeen, finished);
-        }
-        if (finished) {
-            return new Step(null, false, false, null);
-        }
-        if (MissingImages.holdUp(pod)) {
-            return waitForImages();
-        }
-        if (!pod.running()) {
-            return new Step(running(null), true, false, sooner(untilExit(now), untilDeadline()));
-        }
-        Duration deadline = untilDeadline();
-        if (deadline != null && !deadline.isPositive()) {
-            return new Step(overdue(), false, false, null);
-        }
-        Duration left = untilExit(startedAt());
-        if (left == null || left.isPositive()) {
-            // Readiness gates, resources and debugging containers may have changed.
-            ObjectNode status = refreshed();
-            return new Step(
-                    Trees.same(status, pod.status()) ? null : status,
-                    false,
-                    false,
-                    sooner(seen.refusal() == null ? left : sooner(left, RESIZE_AGAIN), deadline));
-        }
-        return exited();
-    }
-
-    private Step waitForImages() {
-        Duration deadline = untilDeadline();
-        if (deadline != null && !deadline.isPositive()) {
-            return new Step(overdue(), false, false, null);
-        }
-        ObjectNode status = pod.copyOfStatus().put("phase", "Pending");
-        addresses(status);
-        status.putIfAbsent("startTime", Json.tree(KubeObject.time(now)));
-        boolean initialized = pod.initContainers().stream().noneMatch(MissingImages::lacks);
-        String reason = initialized ? "ContainerCreating" : "PodInitializing";
-        if (!pod.initContainers().isEmpty()) {
-            status.set(
-                    "initContainerStatuses",
-                    initialized
-                            ? initStatuses()
-                            : MissingImages.waiting(pod.initContainers(), reason));
-        }
-        status.set("containerStatuses", MissingImages.waiting(pod.containers(), reason));
-        conditions.waiting(status, initialized);
-        return new Step(Trees.same(status, pod.status()) ? null : status, false, false, deadline);
-    }
-
-    private static @Nullable Duration sooner(@Nullable Duration one, @Nullable Duration other) {
-        if (one == null || other == null) {
-            return one == null ? other : one;
-        }
-        return one.compareTo(other) < 0 ? one : other;
-    }
-
-    /** The time left of spec.activeDeadlineSeconds; null if there is no deadline. */
-    private @Nullable Duration untilDeadline() {
-        Long seconds = pod.activeDeadlineSeconds();
-        return seconds == null
-                ? null
-                : Duration.between(now, pod.startTime().orElse(now).plusSeconds(seconds));
-    }
-
-    /** The status of a pod that exceeded its deadline, in a kubelet's words. */
-    private ObjectNode overdue() {
-        ObjectNode status = ended(KILLED);
-        status.put("reason", "DeadlineExceeded");
-        status.put("message", "Pod was active on the node longer than the specified deadline");
-        return status;
-    }
-
-    private Step terminate(Instant seen, boolean finished) {
-        if (finished) {
-            return new Step(null, false, true, null);
-        }
-        Long grace = pod.deletionGracePeriodSeconds();
-        Instant end =
-                seen.plusMillis(
-                        grace == null
-                                ? TERMINATION_MILLIS
-                                : Math.min(grace * 1000, TERMINATION_MILLIS));
-        if (now.isBefore(end)) {
-            return new Step(null, false, false, Duration.between(now, end));
-        }
-        boolean killed = MissingImages.holdUp(pod) || new RunTime(pod).isInterruptible();
-        return new Step(ended(killed ? KILLED : 0), false, true, null);
-    }
-
-    private Step exited() {
-        int code = new RunTime(pod).exitCode();
-        String policy = pod.restartPolicy();
-        if (policy.equals("Always") || policy.equals("OnFailure") && code != 0) {
-            return new Step(running(code), true, false, sooner(untilExit(now), untilDeadline()));
-        }
-        return new Step(ended(code), false, false, null);
-    }
-
-    /** The time until the containers end; null if they keep running. */
-    private @Nullable Duration untilExit(Instant started) {
-        Duration life = new RunTime(pod).life();
-        return life == null ? null : Duration.between(now, started.plus(life));
-    }
-
-    private Instant startedAt() {
-        if (seen.start() != null) {
-            return seen.start();
-        }
-        return pod.containerStatuses().stream()
-                .findFirst()
-                .flatMap(status -> KubeObject.time(status.startedAt()))
-                .orElse(now);
+        this.status = pod.copyOfStatus();
+        this.events = new PodEvents(memory);
+        this.references = new References(pod, host.lookup());
+        this.conditions = new PodConditions(pod, status, now);
+        this.sandbox = pod.running() || pod.conditionTrue(PodConditions.SANDBOX);
+        var context =
+                new ContainerLifecycle.Context(host.checks(), now, memory, references, events);
+        PodContainer.all(pod)
+                .forEach(each -> containers.add(new ContainerLifecycle(each, context)));
     }
 
     /**
-     * @param lastExit the exit code of the previous run; null for the first start
+     * @param memory is changed, and says afterwards when the next step is due
      */
-    private ObjectNode running(@Nullable Integer lastExit) {
-        ObjectNode status = pod.copyOfStatus();
-        status.put("phase", "Running");
-        addresses(status);
+    static Step step(Pod pod, Host host, PodMemory memory, Instant now) {
+        return pod.finished()
+                ? new Step(null, List.of(), pod.deleting())
+                : new PodLifecycle(pod, host, memory, now).step();
+    }
+
+    private Step step() {
+        if (pod.deleting() && isStopping()) {
+            return new Step(null, events.all(), false);
+        }
+        String phase = pod.deleting() ? end(RunTime::stoppedCode) : isOverdue() ? overdue() : run();
+        report(phase);
+        return new Step(
+                Trees.same(status, pod.status()) ? null : status, events.all(), pod.deleting());
+    }
+
+    /** The preStop hooks run side by side, but not beyond the grace period. */
+    private boolean isStopping() {
+        Duration hooks = Duration.ZERO;
+        for (ContainerLifecycle each : containers) {
+            each.announceStop(stopping(each));
+            if (each.report().running()) {
+                hooks = RunTime.longer(hooks, each.runTime().timeOfHook("preStop"));
+            }
+        }
+        Long grace = pod.deletionGracePeriodSeconds();
+        Duration length = hooks.plusMillis(TERMINATION_MILLIS);
+        if (grace != null && grace <= length.toSeconds()) {
+            length = Duration.ofSeconds(grace);
+        }
+        return memory.waits(memory.since("deletion", Duration.ZERO), length);
+    }
+
+    private static String stopping(ContainerLifecycle container) {
+        return "Stopping container " + container.container().name();
+    }
+
+    private boolean isOverdue() {
+        Long seconds = pod.activeDeadlineSeconds();
+        return seconds != null
+                && !memory.waits(
+                        Duration.between(pod.startTime().orElse(now), now),
+                        Duration.ofSeconds(seconds));
+    }
+
+    private String overdue() {
+        String message = "Pod was active on the node longer than the specified deadline";
+        status.put("reason", "DeadlineExceeded").put("message", message);
+        events.normal(null, "DeadlineExceeded", message);
+        end(any -> RunTime.KILLED);
+        return "Failed";
+    }
+
+    /** Returns the phase, like the next two. */
+    private String run() {
+        sandbox = sandbox || setsUpSandbox();
+        if (!sandbox) {
+            return "Pending";
+        }
+        boolean resizes = pod.running() && host.refusal() == null;
+        boolean mainRuns = with(Role.MAIN).anyMatch(each -> !each.report().waiting());
+        boolean blocked = false;
+        for (ContainerLifecycle each : containers) {
+            Role role = each.container().role();
+            if (!blocked || role == Role.EPHEMERAL || each.report().running()) {
+                each.advance(resizes);
+            }
+            blocked |= role == Role.INIT && !isInitialized(each);
+            // A sidecar that crashes later doesn't hold up the others.
+            blocked |= role == Role.SIDECAR && !isInitialized(each) && !mainRuns;
+        }
+        if (containers.stream().anyMatch(ContainerLifecycle::restartsAll)) {
+            restartAll();
+        } else if (with(Role.MAIN).allMatch(ContainerLifecycle::done)
+                || with(Role.INIT).anyMatch(each -> each.done() && !isInitialized(each))) {
+            return end(RunTime::stoppedCode);
+        }
+        return pod.running() || with(Role.MAIN).allMatch(each -> each.report().hasRun())
+                ? "Running"
+                : "Pending";
+    }
+
+    private String end(ToIntFunction<RunTime> code) {
+        boolean initialized = uninitialized().isEmpty();
+        for (ContainerLifecycle each : containers) {
+            ContainerReport report = each.report();
+            each.stop(stopping(each), code.applyAsInt(each.runTime()));
+            if (report.waiting() && (initialized || report.hasRun())) {
+                report.abandon();
+            }
+        }
+        return with(Role.MAIN)
+                        .allMatch(
+                                each -> each.report().terminated() && each.report().exitCode() == 0)
+                ? "Succeeded"
+                : "Failed";
+    }
+
+    /** The next step starts them again, beginning with the init containers. */
+    private void restartAll() {
+        for (ContainerLifecycle each : containers) {
+            if (each.container().role() != Role.EPHEMERAL && each.report().hasRun()) {
+                each.stop(stopping(each), RunTime.KILLED);
+                each.report()
+                        .await(
+                                "RestartingAllContainers",
+                                "The container is removed because RestartAllContainers in place");
+            }
+        }
+    }
+
+    private boolean setsUpSandbox() {
+        if (!host.checks()) {
+            return true;
+        }
+        List<String> failures =
+                references.mountFailures(
+                        containers.stream().map(ContainerLifecycle::container).toList());
+        for (String failure : failures) {
+            fail("FailedMount", failure);
+            memory.retry(failure);
+        }
+        if (!failures.isEmpty() || hasTooLongHostName()) {
+            return false;
+        }
+        List<String> secrets = references.missingPullSecrets();
+        if (!secrets.isEmpty()) {
+            events.warning(
+                    null,
+                    "FailedToRetrieveImagePullSecret",
+                    "Unable to retrieve some image pull secrets (%s); attempting to pull the image may not succeed."
+                            .formatted(String.join(", ", secrets)));
+        }
+        return true;
+    }
+
+    private boolean hasTooLongHostName() {
+        if (!pod.flag("spec", "setHostnameAsFQDN")
+                || pod.subdomain().isEmpty()
+                || pod.hostNetwork()) {
+            return false;
+        }
+        String name =
+                "%s.%s.%s.svc.cluster.local"
+                        .formatted(
+                                pod.hostname().isEmpty() ? pod.name() : pod.hostname(),
+                                pod.subdomain(),
+                                pod.namespace());
+        if (name.length() <= MAX_HOST_NAME_LENGTH) {
+            return false;
+        }
+        fail(
+                "FailedCreatePodSandBox",
+                ("Failed to create pod sandbox: failed to construct FQDN from pod hostname and cluster"
+                                + " domain, FQDN %s is too long (%d characters is the max, %d characters requested)")
+                        .formatted(name, MAX_HOST_NAME_LENGTH, name.length()));
+        return true;
+    }
+
+    private void fail(String reason, String message) {
+        if (events.isNews(null, message)) {
+            events.warning(null, reason, message);
+        }
+    }
+
+    private Stream<ContainerLifecycle> with(Role role) {
+        return containers.stream().filter(each -> each.container().role() == role);
+    }
+
+    private List<String> names(Predicate<ContainerLifecycle> which) {
+        return containers.stream().filter(which).map(each -> each.container().name()).toList();
+    }
+
+    private static boolean isInitialized(ContainerLifecycle container) {
+        ContainerReport report = container.report();
+        return switch (container.container().role()) {
+            case INIT -> report.terminated() && report.exitCode() == 0;
+            case SIDECAR -> report.started();
+            case MAIN, EPHEMERAL -> true;
+        };
+    }
+
+    /** The init containers that the main containers wait for. */
+    private List<String> uninitialized() {
+        return with(Role.MAIN).anyMatch(each -> each.report().hasRun())
+                ? List.of()
+                : names(each -> !isInitialized(each));
+    }
+
+    private void report(String phase) {
+        status.put("phase", phase);
         status.putIfAbsent("startTime", Json.tree(KubeObject.time(now)));
-        ArrayNode init = initStatuses();
-        if (!init.isEmpty()) {
-            status.set("initContainerStatuses", init);
+        address("hostIP", host.nodeAddress());
+        if (sandbox || pod.hostNetwork()) {
+            address("podIP", pod.hostNetwork() ? host.nodeAddress() : host.podAddress());
         }
-        status.set("containerStatuses", statuses(lastExit));
-        debugging(status);
-        conditions.all(status, true, "");
-        return status;
+        Stream.of(Role.values()).forEach(role -> status.remove(role.statusField()));
+        for (ContainerLifecycle each : containers) {
+            status.withArrayProperty(each.container().role().statusField())
+                    .add(each.report().tree());
+        }
+        reportResize(phase.equals("Running"));
+        conditions.all(
+                phase,
+                sandbox,
+                uninitialized(),
+                names(each ->
+                        List.of(Role.MAIN, Role.SIDECAR).contains(each.container().role())
+                                && !each.report().ready()));
     }
 
-    private void addresses(ObjectNode status) {
-        String address = pod.hostNetwork() ? host.nodeAddress() : host.podAddress();
-        status.put("hostIP", host.nodeAddress());
-        status.set("hostIPs", Trees.array().add(Json.of("ip", host.nodeAddress())));
-        status.put("podIP", address);
-        status.set("podIPs", Trees.array().add(Json.of("ip", address)));
+    private void address(String field, String address) {
+        status.put(field, address);
+        status.set(field + "s", Trees.array().add(Json.of("ip", address)));
     }
 
-    private ObjectNode refreshed() {
-        ObjectNode status = pod.copyOfStatus();
-        String refusal = seen.refusal();
+    private void reportResize(boolean running) {
+        String refusal = running ? host.refusal() : null;
         if (refusal == null) {
-            PodResize.apply(pod, status.withArrayProperty("containerStatuses"), now);
-            PodConditions.remove(status, RESIZE_PENDING);
+            conditions.remove(RESIZE_PENDING);
         } else {
-            conditions.set(status, RESIZE_PENDING, true, "Deferred", refusal);
+            conditions.set(RESIZE_PENDING, true, "Deferred", refusal);
+            memory.waits(Duration.ZERO, RESIZE_AGAIN);
         }
-        debugging(status);
-        conditions.all(status, true, "");
-        return status;
-    }
-
-    /** Starts ephemeral containers as soon as they are added; they are never restarted. */
-    private void debugging(ObjectNode status) {
-        ArrayNode statuses = Trees.array();
-        for (Container container : pod.ephemeralContainers()) {
-            ContainerStatus before = before(pod.ephemeralContainerStatuses(), container);
-            if (isThere(before)) {
-                statuses.add(before.tree().deepCopy());
-                continue;
-            }
-            ObjectNode one = ContainerReport.of(pod, container, now);
-            one.put("ready", false);
-            one.set("state", Json.of("running", Json.of("startedAt", KubeObject.time(now))));
-            statuses.add(one);
+        if (running
+                && pod.running()
+                && PodResize.isWanted(pod)
+                && events.isNews(null, "resize " + pod.generation() + " " + refusal)) {
+            events.resized(pod, refusal);
         }
-        if (!statuses.isEmpty()) {
-            status.set(EPHEMERAL, statuses);
-        }
-    }
-
-    /** The status after all containers have ended with this code. */
-    private ObjectNode ended(int code) {
-        ObjectNode status = pod.copyOfStatus();
-        status.put("phase", code == 0 ? "Succeeded" : "Failed");
-        if (!status.has("startTime")) {
-            addresses(status);
-            status.put("startTime", KubeObject.time(now));
-        }
-        ArrayNode statuses = Trees.array();
-        for (Container container : pod.containers()) {
-            ObjectNode one = ContainerReport.of(pod, container, now);
-            ContainerReport.end(one, before(pod.containerStatuses(), container), code, now);
-            statuses.add(one);
-        }
-        status.set("containerStatuses", statuses);
-        endOthers(
-                status, "initContainerStatuses", pod.initContainers(), pod.initContainerStatuses());
-        endOthers(status, EPHEMERAL, pod.ephemeralContainers(), pod.ephemeralContainerStatuses());
-        PodConditions.remove(status, RESIZE_PENDING);
-        conditions.all(status, false, code == 0 ? "PodCompleted" : "PodFailed");
-        return status;
-    }
-
-    /** Ends sidecars and ephemeral containers, which are stopped after the others have ended. */
-    private void endOthers(
-            ObjectNode status,
-            String field,
-            List<Container> containers,
-            List<ContainerStatus> known) {
-        ArrayNode statuses = Trees.array();
-        for (Container container : containers) {
-            ContainerStatus before = before(known, container);
-            if (before.running()) {
-                ObjectNode one = ContainerReport.of(pod, container, now);
-                ContainerReport.end(one, before, 0, now);
-                statuses.add(one);
-            } else if (isThere(before)) {
-                statuses.add(before.tree().deepCopy());
-            }
-        }
-        if (!statuses.isEmpty()) {
-            status.set(field, statuses);
-        }
-    }
-
-    private ArrayNode statuses(@Nullable Integer lastExit) {
-        ArrayNode statuses = Trees.array();
-        for (Container container : pod.containers()) {
-            ObjectNode status = ContainerReport.of(pod, container, now);
-            ContainerStatus before = before(pod.containerStatuses(), container);
-            ContainerReport.run(status, before, lastExit, now);
-            statuses.add(status);
-        }
-        return statuses;
-    }
-
-    /** Init containers run only once, even if the others are restarted. */
-    private ArrayNode initStatuses() {
-        ArrayNode statuses = Trees.array();
-        for (Container container : pod.initContainers()) {
-            ContainerStatus before = before(pod.initContainerStatuses(), container);
-            if (isThere(before)) {
-                statuses.add(before.tree().deepCopy());
-                continue;
-            }
-            ObjectNode status = ContainerReport.of(pod, container, now);
-            if (container.sidecar()) {
-                ContainerReport.run(status, before, null, now);
-            } else {
-                ContainerReport.end(status, before, 0, now);
-                status.put("ready", true);
-            }
-            statuses.add(status);
-        }
-        return statuses;
-    }
-
-    /** The present status of a container; one without fields if there is none. */
-    private static ContainerStatus before(List<ContainerStatus> known, Container container) {
-        return known.stream()
-                .filter(status -> status.name().equals(container.name()))
-                .findFirst()
-                .orElseGet(() -> new ContainerStatus(Trees.object()));
-    }
-
-    private static boolean isThere(ContainerStatus status) {
-        return !status.tree().isEmpty() && !status.tree().path("state").has("waiting");
-    }
-
-    /** Ephemeral containers that have no status yet. */
-    static List<Container> newDebugging(Pod pod) {
-        return pod.ephemeralContainers().stream()
-                .skip(pod.ephemeralContainerStatuses().size())
-                .toList();
     }
 }

@@ -6,11 +6,9 @@ import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.parts.Container;
 import io.jarnetes.kubemodel.parts.ContainerStatus;
 import io.jarnetes.kubemodel.parts.ResizePolicy;
-import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Handles in-place changes of a running pod's resources; pure. */
@@ -57,29 +55,11 @@ final class PodResize {
                 .orElse(null);
     }
 
-    /**
-     * Gives the containers the resources in their specs, and restarts those whose resize policy
-     * demands it.
-     */
-    static void apply(Pod pod, ArrayNode statuses, Instant now) {
-        for (JsonNode one : statuses) {
-            ObjectNode status = (ObjectNode) one;
-            ContainerStatus last = new ContainerStatus(status.deepCopy());
-            Container container = container(pod, last);
-            JsonNode wanted = present(container.resources());
-            JsonNode before = present(last.resources());
-            if (Trees.same(wanted, before)) {
-                continue;
-            }
-            ContainerReport.resources(status, container);
-            if (asksForRestart(container, before, wanted)) {
-                ContainerReport.run(status, last, 0, now);
-            }
-        }
-    }
-
-    private static boolean asksForRestart(Container container, JsonNode before, JsonNode wanted) {
-        for (ResizePolicy policy : container.resizePolicies()) {
+    /** Whether a resource has changed whose resize policy demands a restart. */
+    static boolean needsRestart(PodContainer container) {
+        JsonNode before = container.status().path("resources");
+        JsonNode wanted = container.spec().resources();
+        for (ResizePolicy policy : container.spec().resizePolicies()) {
             String resource = policy.resourceName();
             boolean changed =
                     !Trees.at(before, "requests", resource)

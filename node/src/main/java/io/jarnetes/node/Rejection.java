@@ -8,6 +8,7 @@ import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.RequiredNodeAffinity;
 import io.jarnetes.kubemodel.Taint;
 import io.jarnetes.kubemodel.Toleration;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.kubemodel.objects.Pod;
 import java.time.Instant;
@@ -16,11 +17,44 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Why a node can't run a pod, in a kubelet's words. */
 record Rejection(String reason, String message) {
+
+    /** The sysctls that a kubelet allows by default. */
+    private static final Pattern SAFE_SYSCTLS =
+            Pattern.compile(
+                    "kernel\\.shm_rmid_forced|net\\.ipv4\\.(ping_group_range"
+                            + "|ip_(local_port_range|local_reserved_ports|unprivileged_port_start)"
+                            + "|tcp_(syncookies|fin_timeout|keepalive_(time|intvl|probes)|rmem|wmem))");
+
+    /** What no Linux node accepts, and no scheduler checks. */
+    static Optional<Rejection> ofSpec(Pod pod) {
+        for (JsonNode sysctl : pod.at("spec", "securityContext", "sysctls")) {
+            String name = Trees.text(sysctl, "name").replace('/', '.');
+            if (!SAFE_SYSCTLS.matcher(name).matches()) {
+                return Optional.of(
+                        new Rejection(
+                                "SysctlForbidden",
+                                "forbidden sysctl: \"" + name + "\" not allowlisted"));
+            }
+        }
+        if (!pod.labels().getOrDefault("kubernetes.io/os", "linux").equals("linux")) {
+            return Optional.of(
+                    new Rejection(
+                            "PodOSSelectorNodeLabelDoesNotMatch",
+                            "Failed to admit pod as the `kubernetes.io/os` label doesn't match node label"));
+        }
+        return pod.text("spec", "os", "name").equals("windows")
+                ? Optional.of(
+                        new Rejection(
+                                "PodOSNotSupported",
+                                "Failed to admit pod as the OS field doesn't match node OS"))
+                : Optional.empty();
+    }
 
     /**
      * @param others the pods that the node has accepted and that haven't ended

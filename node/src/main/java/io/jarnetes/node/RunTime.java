@@ -1,106 +1,186 @@
 package io.jarnetes.node;
 
 import io.jarnetes.kubemodel.OwnerReference;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
-import io.jarnetes.kubemodel.parts.Container;
+import io.jarnetes.node.PodContainer.Role;
 import io.jarnetes.text.GoDuration;
 import java.time.Duration;
-import java.util.Map;
-import java.util.regex.Matcher;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
-/** How long the containers of a simulated pod run, and how they end; pure. */
-record RunTime(Pod pod) {
+/** How long a simulated container, its hooks and its probes take, and how they end; pure. */
+final class RunTime {
 
-    static final String EXIT_AFTER = "jarnetes.io/exit-after";
-    static final String EXIT_CODE = "jarnetes.io/exit-code";
+    private static final String EXIT_AFTER = "jarnetes.io/exit-after";
+    private static final String EXIT_CODE = "jarnetes.io/exit-code";
 
-    /** The time of a Job's containers that don't sleep. */
-    static final Duration JOB_LIFE = Duration.ofSeconds(1);
+    /** The exit code of a process that SIGKILL ended. */
+    static final int KILLED = 137;
+
+    /** The least time of a task whose command isn't understood. */
+    private static final Duration TASK_LIFE = Duration.ofSeconds(1);
 
     /** The annotation of pods that Helm creates and then waits for until they have ended. */
     private static final String HELM_HOOK = "helm.sh/hook";
 
     private static final Pattern PAUSE = Pattern.compile("(.*/)?pause([:@][^/]*)?");
-    private static final Pattern SHELL = Pattern.compile("^(\\S*/)?(ba|a|da)?sh -[a-z]*c ");
-    private static final Pattern BRANCH = Pattern.compile("\\b(do|then|case)\\s|\\|\\|");
-    private static final Pattern SLEEP =
-            Pattern.compile(
-                    "(?:exec +)?(?:\\S*/)?sleep +(?:inf(?:inity)?|(\\d+(?:\\.\\d+)?)([smhd]?))");
-    private static final Map<String, Integer> UNIT_SECONDS = Map.of("m", 60, "h", 3600, "d", 86400);
 
-    /** Null if the containers keep running. */
-    @Nullable Duration life() {
-        String after = pod.annotation(EXIT_AFTER);
-        if (!after.isEmpty()) {
-            try {
-                return GoDuration.parse(after);
-            } catch (IllegalArgumentException e) {
-                return null;
-            }
-        }
-        if (!isTask()) {
-            return null;
-        }
-        double seconds = sleepSeconds();
-        return seconds > Integer.MAX_VALUE
-                ? null
-                : Duration.ofMillis(Math.max(JOB_LIFE.toMillis(), Math.round(seconds * 1000)));
+    private final PodContainer container;
+    private final Pod pod;
+    private final boolean checks;
+    private final Script script;
+
+    /**
+     * @param checks see {@link SimulatedNodesConfig#checkPods}
+     */
+    RunTime(PodContainer container, boolean checks) {
+        this.container = container;
+        this.pod = container.pod();
+        this.checks = checks;
+        List<String> line = container.spec().commandLine();
+        boolean pause = line.isEmpty() && PAUSE.matcher(container.spec().image()).matches();
+        this.script = new Script(pause ? List.of("pause") : line);
     }
 
-    /** Whether a deletion interrupts the pod's work, so that its Job must not count it as done. */
-    boolean isInterruptible() {
-        return isTask() && sleepSeconds() > 0;
+    Script script() {
+        return script;
     }
 
+    /** {@link Script#FOREVER} if the container keeps running. */
+    Duration life() {
+        if (!annotation(EXIT_AFTER).isEmpty()) {
+            Duration after = exitAfter();
+            // Without any time, a container that doesn't back off would restart in an endless loop.
+            return after == null ? Script.FOREVER : longer(after, Duration.ofMillis(1));
+        }
+        if (!checks) {
+            return container.role() == Role.INIT
+                    ? Duration.ZERO
+                    : isTask() ? longer(script.time(), TASK_LIFE) : Script.FOREVER;
+        }
+        if (script.loops()) {
+            return Script.FOREVER;
+        }
+        if (script.understood()) {
+            // `kubectl run -i` waits until the pod is ready or has ended.
+            return isAwaited() && container.restartsAfter(script.exitCode())
+                    ? longer(script.time(), TASK_LIFE)
+                    : script.time();
+        }
+        if (container.role() == Role.INIT || isAwaited() && !container.restartsAfter(0)) {
+            return script.time();
+        }
+        // Any other command may well be a server.
+        return isTask() ? longer(script.time(), TASK_LIFE) : Script.FOREVER;
+    }
+
+    /** The exit code at the end of its life. */
     int exitCode() {
-        try {
-            String code = pod.annotation(EXIT_CODE);
-            return code.isEmpty() ? 0 : Integer.parseInt(code);
-        } catch (NumberFormatException e) {
-            return 0;
-        }
-    }
-
-    private boolean isTask() {
-        OwnerReference owner = pod.controller();
-        return isHook()
-                || owner != null && owner.kind().equals("Job") && owner.group().equals("batch");
+        Integer annotated = annotatedCode();
+        return annotated != null ? annotated : checks ? script.exitCode() : 0;
     }
 
     /**
-     * Whether this is a Helm hook that can end. With containers that always restart it never would,
-     * on real nodes either.
+     * The exit code if it is stopped. A server ends well, but a sleep ignores SIGTERM, and a Job
+     * must not count interrupted work as done.
      */
-    private boolean isHook() {
-        return !pod.annotation(HELM_HOOK).isEmpty() && !pod.restartPolicy().equals("Always");
+    int stoppedCode() {
+        boolean sleeps = script.time().isPositive();
+        boolean killed =
+                checks
+                        ? isTask()
+                                || script.loops()
+                                || sleeps && !container.spec().commandLine().isEmpty()
+                        : isTask() && sleeps;
+        return killed ? KILLED : 0;
     }
 
-    private double sleepSeconds() {
-        return pod.containers().stream().mapToDouble(RunTime::sleepOf).max().orElse(0);
+    /** The time from its start to the first run of a probe, which counts as a success. */
+    Duration delayOf(String probe) {
+        JsonNode spec = container.spec().tree();
+        return Duration.ofSeconds(checks ? Trees.number(spec, 0, probe, "initialDelaySeconds") : 0);
     }
 
-    /** The sleeps of a command, or of a shell script without loops and conditions. */
-    private static double sleepOf(Container container) {
-        String line = String.join(" ", container.commandLine());
-        if (line.isEmpty()
-                ? PAUSE.matcher(container.image()).matches()
-                : line.equals("pause") || line.equals("/pause")) {
-            return Double.POSITIVE_INFINITY;
+    /**
+     * @param name postStart or preStop
+     * @return null if it has no such hook
+     */
+    @Nullable Script hook(String name) {
+        JsonNode hook = Trees.find(container.spec().tree(), "lifecycle", name);
+        if (hook == null) {
+            return null;
         }
-        if (BRANCH.matcher(line).find()) {
-            return 0;
+        return new Script(
+                !checks
+                        ? List.of()
+                        : hook.has("sleep")
+                                ? List.of(
+                                        "sleep",
+                                        String.valueOf(Trees.number(hook, 0, "sleep", "seconds")))
+                                : Trees.texts(hook, "exec", "command"));
+    }
+
+    Duration timeOfHook(String name) {
+        Script hook = hook(name);
+        return hook == null ? Duration.ZERO : hook.time();
+    }
+
+    boolean hookFails(String name) {
+        Script hook = hook(name);
+        return hook != null && hook.exitCode() != 0;
+    }
+
+    /** Whether an annotation decides how it ends, and not its command. */
+    boolean isAnnotated() {
+        return !annotation(EXIT_AFTER).isEmpty() || annotatedCode() != null;
+    }
+
+    List<String> invalidAnnotations() {
+        List<String> invalid = new ArrayList<>();
+        if (!annotation(EXIT_AFTER).isEmpty() && exitAfter() == null) {
+            invalid.add(EXIT_AFTER + " must be a duration such as 5s");
         }
-        return Stream.of(SHELL.matcher(line).replaceFirst("").split(";|&&|\n"))
-                .map(command -> SLEEP.matcher(command.strip()))
-                .filter(Matcher::matches)
-                .mapToDouble(sleep ->
-                        sleep.group(1) == null
-                                ? Double.POSITIVE_INFINITY
-                                : Double.parseDouble(sleep.group(1))
-                                        * UNIT_SECONDS.getOrDefault(sleep.group(2), 1))
-                .sum();
+        if (!annotation(EXIT_CODE).isEmpty() && annotatedCode() == null) {
+            invalid.add(EXIT_CODE + " must be a number");
+        }
+        return invalid;
+    }
+
+    private String annotation(String name) {
+        return container.role() == Role.MAIN ? pod.annotation(name) : "";
+    }
+
+    private @Nullable Duration exitAfter() {
+        try {
+            return GoDuration.parse(annotation(EXIT_AFTER));
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
+    }
+
+    private @Nullable Integer annotatedCode() {
+        String code = annotation(EXIT_CODE);
+        return code.matches("[-+]?\\d{1,9}") ? Integer.valueOf(code) : null;
+    }
+
+    static Duration longer(Duration one, Duration other) {
+        return one.compareTo(other) > 0 ? one : other;
+    }
+
+    private boolean isAwaited() {
+        return Trees.flag(container.spec().tree(), "stdinOnce");
+    }
+
+    /** A Helm hook whose containers always restart would never end, on real nodes either. */
+    private boolean isTask() {
+        OwnerReference owner = pod.controller();
+        boolean hook =
+                !pod.annotation(HELM_HOOK).isEmpty() && !pod.restartPolicy().equals("Always");
+        boolean job = owner != null && owner.kind().equals("Job") && owner.group().equals("batch");
+        return container.role() == Role.MAIN && (hook || job);
     }
 }

@@ -1,23 +1,30 @@
 package io.jarnetes.node;
 
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.text.GoQuote;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The log of a container of a simulated Pod: what it would run, where and since when. It depends
- * only on the Pod, so it is the same at each request.
+ * The log of a container of a simulated Pod: what its script echoes. Unless that is all there is to
+ * it, the log begins with what would run, where and since when. It depends only on the Pod and the
+ * time, so nothing is stored.
  */
 final class SimulatedLog {
 
-    private static final List<String> KINDS =
-            List.of("containers", "initContainers", "ephemeralContainers");
+    private static final Map<String, String> WAITING =
+            Map.of(
+                    "", " - no logs yet",
+                    "ErrImagePull", ": image can't be pulled",
+                    "ImagePullBackOff", ": trying and failing to pull image");
 
     /** One line of a container's log. */
     record Line(Instant time, String text) {}
@@ -29,15 +36,10 @@ final class SimulatedLog {
      *
      * @throws IllegalArgumentException with a kubelet's message for a container that has no log yet
      */
-    static JsonNode state(JsonNode pod, String container, boolean previous) {
-        JsonNode status = null;
-        for (String kind : KINDS) {
-            String field = kind.substring(0, kind.length() - 1) + "Statuses";
-            status = status == null ? named(Trees.items(pod, "status", field), container) : status;
-        }
-        String what =
-                "container " + GoQuote.of(container) + " in pod " + GoQuote.of(Trees.name(pod));
-        if (status == null) {
+    static JsonNode state(Pod pod, String container, boolean previous) {
+        JsonNode status = named(pod, container).map(PodContainer::status).orElse(null);
+        String what = "container " + GoQuote.of(container) + " in pod " + GoQuote.of(pod.name());
+        if (status == null || status.isMissingNode()) {
             throw new IllegalArgumentException(what + " is not available");
         }
         JsonNode last = Trees.find(status, "lastState", "terminated");
@@ -56,56 +58,58 @@ final class SimulatedLog {
         }
         String reason = Trees.text(status, "state", "waiting", "reason");
         throw new IllegalArgumentException(
-                what
-                        + " is waiting to start"
-                        + (reason.isEmpty() ? " - no logs yet" : ": " + reason));
+                what + " is waiting to start" + WAITING.getOrDefault(reason, ": " + reason));
     }
 
-    private static @Nullable JsonNode named(List<JsonNode> items, String name) {
-        return items.stream()
-                .filter(each -> Trees.text(each, "name").equals(name))
-                .findFirst()
-                .orElse(null);
+    private static Optional<PodContainer> named(Pod pod, String name) {
+        return PodContainer.all(pod).stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
     /**
-     * All lines of a container's run.
+     * All lines of a container's run. While it runs, that includes those whose time hasn't come.
      *
      * @param state as {@link #state} found it
+     * @param checks see {@link SimulatedNodesConfig#checkPods}
      */
-    static List<Line> lines(JsonNode pod, String container, JsonNode state) {
+    static List<Line> lines(Pod pod, String name, JsonNode state, boolean checks) {
+        PodContainer container = named(pod, name).orElseThrow();
         JsonNode ended = state.get("terminated");
-        Instant start = time(ended == null ? state.path("running") : ended, "startedAt");
-        JsonNode spec = null;
-        for (String kind : KINDS) {
-            spec = spec == null ? named(Trees.items(pod, "spec", kind), container) : spec;
-        }
+        Instant start = startOf(state);
+        Script script = new RunTime(container, checks).script();
+        List<Script.Output> output = checks ? script.output() : List.of();
+        boolean explained = output.isEmpty() || !script.notRun().isEmpty();
         List<Line> lines = new ArrayList<>();
-        for (String text :
-                List.of(
-                        "This container is simulated: it would run the following.",
-                        "image:     " + Trees.text(spec, "image"),
-                        "command:   " + words(spec, "command"),
-                        "arguments: " + words(spec, "args"),
-                        "node:      " + Trees.text(pod, "spec", "nodeName"),
-                        "started:   " + start)) {
-            lines.add(new Line(start, text));
+        if (explained) {
+            JsonNode spec = container.spec().tree();
+            Stream.of(
+                            "This container is simulated: it would run the following.",
+                            "image:     " + container.spec().image(),
+                            "command:   " + words(spec, "command"),
+                            "arguments: " + words(spec, "args"),
+                            "node:      " + pod.nodeName(),
+                            "started:   " + start)
+                    .forEach(text -> lines.add(new Line(start, text)));
         }
-        if (ended != null) {
-            lines.add(ending(ended));
+        Instant end = ended == null ? Instant.MAX : time(ended, "finishedAt");
+        for (Script.Output each : output) {
+            Instant time = start.plus(each.after());
+            // A status has only whole seconds.
+            if (time.getEpochSecond() <= end.getEpochSecond()) {
+                lines.add(new Line(time, each.text()));
+            }
+        }
+        if (explained && ended != null) {
+            long code = Trees.number(ended, 0, "exitCode");
+            lines.add(new Line(end, "ended:     " + end + " with exit code " + code));
         }
         return lines;
     }
 
-    /** The last line of a container that has ended. */
-    static Line ending(JsonNode terminated) {
-        Instant end = time(terminated, "finishedAt");
-        return new Line(
-                end,
-                "ended:     " + end + " with exit code " + Trees.number(terminated, 0, "exitCode"));
+    static Instant startOf(JsonNode state) {
+        return time(state.path(state.has("running") ? "running" : "terminated"), "startedAt");
     }
 
-    private static String words(@Nullable JsonNode spec, String field) {
+    private static String words(JsonNode spec, String field) {
         List<String> words = Trees.texts(spec, field);
         return words.isEmpty()
                 ? "set by the image"

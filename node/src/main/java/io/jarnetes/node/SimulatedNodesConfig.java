@@ -14,13 +14,16 @@ import org.jspecify.annotations.Nullable;
  * @param volumes credentials of an administrator, to simulate volumes too; null for none
  * @param logs where the nodes serve logs; port 0 for a free one
  * @param tainted whether they register with a taint that keeps Pods away
+ * @param checkPods whether they decide as a kubelet does. If not, Pods become ready whatever they
+ *     refer to or run, nothing backs off, and only Jobs, Helm's hooks and annotations end a Pod
  */
 public record SimulatedNodesConfig(
         List<SimulatedNode> nodes,
         String kubeletVersion,
         @Nullable KubeConfig volumes,
         InetSocketAddress logs,
-        boolean tainted) {
+        boolean tainted,
+        boolean checkPods) {
 
     /** The version that nodes report by default. */
     public static final String KUBELET_VERSION = ComponentFlags.VERSION;
@@ -33,8 +36,11 @@ public record SimulatedNodesConfig(
 
     /** Nodes without a taint, which serve logs on a free port of loopback. */
     public SimulatedNodesConfig(
-            List<SimulatedNode> nodes, String kubeletVersion, @Nullable KubeConfig volumes) {
-        this(nodes, kubeletVersion, volumes, new InetSocketAddress(LOOPBACK, 0), false);
+            List<SimulatedNode> nodes,
+            String kubeletVersion,
+            @Nullable KubeConfig volumes,
+            boolean checkPods) {
+        this(nodes, kubeletVersion, volumes, new InetSocketAddress(LOOPBACK, 0), false, checkPods);
     }
 
     /**

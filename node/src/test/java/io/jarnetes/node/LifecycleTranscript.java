@@ -10,8 +10,10 @@ import io.jarnetes.tests.support.Transcripts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -20,37 +22,43 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <ul>
  *   <li>{@code pod {object}}: starts anew with a bound pod of one container and these fields
+ *   <li>{@code unchecked}: turns the checks of pods off, and prints no events
+ *   <li>{@code object {object}}: creates or replaces a ConfigMap, Secret or PVC
+ *   <li>{@code restart}: restarts the node
  *   <li>{@code change {object}}: changes the pod as a user would
  *   <li>{@code delete 30}: deletes it with a grace period of so many seconds
  *   <li>{@code step 1.5}: lets the node process the pod, so many seconds after the beginning
  * </ul>
  *
  * A step prints the phase, conditions that aren't True with their reasons, the state of each
- * container, and the next actions.
+ * container, the events that say more than that a container started, and the next actions.
  */
 final class LifecycleTranscript implements Transcripts.Interpreter {
 
     private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
-    private static final PodLifecycle.Host HOST =
-            new PodLifecycle.Host("192.168.49.3", "10.200.0.2");
 
+    private final Map<String, KubeObject> objects = new HashMap<>();
     private KubeObject pod = KubeObject.of(Trees.object());
-    private @Nullable Instant deletionSeen;
-    private boolean deleted;
+    private PodMemory memory = new PodMemory();
+    private boolean checks = true;
 
     @Override
     public List<String> run(String line) {
         Command command = Command.of(line);
         switch (command.verb()) {
             case "pod" -> {
-                deleted = false;
-                deletionSeen = null;
+                memory = new PodMemory();
                 KubeObject plain = TestObjects.with(TestObjects.pod("p"), "{'status': null}");
                 pod = TestObjects.merged(plain, command.body());
             }
+            case "unchecked" -> checks = false;
+            case "restart" -> memory = new PodMemory();
+            case "object" -> {
+                KubeObject object = KubeObject.of(command.body());
+                objects.put(object.kind() + "/" + object.name(), object);
+            }
             case "change" -> pod = TestObjects.merged(pod, command.body());
             case "delete" -> {
-                deleted = true;
                 pod =
                         TestObjects.merged(
                                 pod,
@@ -72,12 +80,11 @@ final class LifecycleTranscript implements Transcripts.Interpreter {
 
     private List<String> step(double seconds) {
         Instant now = BEGIN.plusMillis(Math.round(seconds * 1000));
-        if (deleted && deletionSeen == null) {
-            deletionSeen = now;
-        }
-        PodLifecycle.Step step =
-                PodLifecycle.step(
-                        new Pod(pod), HOST, new PodLifecycle.Seen(deletionSeen, null, null), now);
+        memory = memory.next(now);
+        References.Lookup lookup =
+                (resource, name) -> Optional.ofNullable(objects.get(resource.kind() + "/" + name));
+        var host = new PodLifecycle.Host("192.168.49.3", "10.200.0.2", checks, lookup, null);
+        PodLifecycle.Step step = PodLifecycle.step(new Pod(pod), host, memory, now);
         List<String> out = new ArrayList<>();
         ObjectNode status = step.status();
         if (status == null) {
@@ -91,18 +98,26 @@ final class LifecycleTranscript implements Transcripts.Interpreter {
                     pod.text("status", "phase")
                             + (reason.isEmpty() ? "" : " " + reason)
                             + " "
-                            + pod.text("status", "podIP"));
+                            + pod.status().path("podIP").asString("without an address"));
             conditions(out);
             containers(out, "initContainerStatuses");
             containers(out, "containerStatuses");
+            containers(out, "ephemeralContainerStatuses");
         }
-        if (step.started()) {
+        if (step.events().stream().anyMatch(event -> event.reason().equals("Started"))) {
             out.add("containers start");
+        }
+        for (PodEvents.Event event : step.events()) {
+            if (checks
+                    && !List.of("Pulling", "Pulled", "Created", "Started")
+                            .contains(event.reason())) {
+                out.add(event.type() + " " + event.reason() + ": " + event.message());
+            }
         }
         if (step.remove()) {
             out.add("is removed");
         }
-        Duration again = step.again();
+        Duration again = memory.again();
         if (again != null) {
             out.add("next step in " + again.toMillis() + " ms");
         }
@@ -125,7 +140,9 @@ final class LifecycleTranscript implements Transcripts.Interpreter {
     }
 
     private static String second(String time) {
-        return Duration.between(BEGIN, Instant.parse(time)).toSeconds() + " s";
+        return time.isEmpty()
+                ? "an unknown time"
+                : Duration.between(BEGIN, Instant.parse(time)).toSeconds() + " s";
     }
 
     private void containers(List<String> out, String field) {

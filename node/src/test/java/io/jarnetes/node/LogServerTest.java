@@ -72,8 +72,9 @@ class LogServerTest {
                     "",
                     Log.none(),
                     new Supervisor(Log.none(), store::failed));
-    private final NodeLogs logs = new NodeLogs("node-0", client, pods);
+    private final NodeLogs logs = new NodeLogs("node-0", client, pods, true, clock);
     private LogServer server;
+    private String command = "[sh, -c]";
 
     @BeforeAll
     static void certificates() {
@@ -115,10 +116,10 @@ class LogServerTest {
                 metadata: {namespace: ns, name: p, uid: u}
                 spec:
                   nodeName: node-0
-                  containers: [{name: a, image: "nginx:1.27", command: [sh, -c]}]
+                  containers: [{name: a, image: "nginx:1.27", command: %s}]
                 status: {containerStatuses: [{name: %s, state: %s, lastState: %s}]}
                 """
-                        .formatted(container, state, last);
+                        .formatted(command, container, state, last);
         logs.changed(store.put(Resource.PODS, KubeObject.of(TestObjects.yaml(pod))));
     }
 
@@ -168,6 +169,23 @@ class LogServerTest {
     void showsWhatTheContainerWouldRun() {
         running();
         assertThat(log("")).isEqualTo(LOG);
+    }
+
+    @Test
+    void aPlainScriptShowsWhatItHasEchoedSoFar() {
+        command =
+                "[sh, -c, 'echo a; sleep 20m; echo \"b  c\"; sleep 20m; echo d; sleep 1h; echo e']";
+        running();
+        assertThat(log("")).isEqualTo("a\nb  c\nd\n");
+        ended();
+        assertThat(log("")).isEqualTo("a\nb  c\n");
+    }
+
+    @Test
+    void nothingIsEchoedAfterACommandThatWasNotRun() {
+        command = "[sh, -c, 'echo trying; wget web && echo connected']";
+        running();
+        assertThat(log("")).startsWith("This container is simulated").endsWith("Z\ntrying\n");
     }
 
     @Test

@@ -6,11 +6,30 @@ import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.Pod;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Tests how commands are read, and what the user is told about them. */
 class RunTimeTest {
+
+    private static final String JOB =
+            "ownerReferences: [{apiVersion: batch/v1, kind: Job, controller: true}]";
+
+    private static PodContainer container(String metadata, String fields, String spec) {
+        String yaml = "{metadata: {%s}, spec: {restartPolicy: Never, containers: [{%s}], %s}}";
+        return PodContainer.all(
+                        new Pod(
+                                KubeObject.of(
+                                        TestObjects.yaml(yaml.formatted(metadata, fields, spec)))))
+                .getFirst();
+    }
+
+    private static Duration time(@Nullable Long seconds) {
+        return seconds == null ? Script.FOREVER : Duration.ofSeconds(seconds);
+    }
 
     @ParameterizedTest
     @CsvSource(
@@ -21,6 +40,8 @@ class RunTimeTest {
                     command: [/bin/sleep], args: [1.5m] | 90
                     args: [/bin/sh, -ec, 'echo a; sleep 5 && sleep 2; echo done'] | 7
                     command: [sh, -c, 'until up; do date; sleep 9; done'] | 1
+                    command: [sh, -c, 'while true; do sleep 9; done'] | 1
+                    command: [sh, -c, 'exit 1'] | 1
                     command: [echo, sleep, '9'] | 1
                     image: pause-jobs | 1
                     command: [sleep, infinity] |
@@ -28,13 +49,108 @@ class RunTimeTest {
                     image: 'registry.k8s.io/pause:3.10' |
                     image: agnhost, args: [pause] |
                     """)
-    void aJobRunsAsLongAsItSleeps(String container, @Nullable Long seconds) {
-        String yaml =
-                "{metadata: {ownerReferences: [{apiVersion: batch/v1, kind: Job, controller: true}]},"
-                        + " spec: {containers: [{"
-                        + container
-                        + "}]}}";
-        assertThat(new RunTime(new Pod(KubeObject.of(TestObjects.yaml(yaml)))).life())
-                .isEqualTo(seconds == null ? null : Duration.ofSeconds(seconds));
+    void withoutChecksAJobRunsAsLongAsItSleepsAndSucceeds(String fields, @Nullable Long seconds) {
+        RunTime run = new RunTime(container(JOB, fields, ""), false);
+        assertThat(run.life()).isEqualTo(time(seconds));
+        assertThat(run.exitCode()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '¦',
+            quoteCharacter = '§',
+            textBlock =
+                    """
+                    echo a  'b  c' "d;e" # f ¦ 0 ¦ 0 ¦ a b  c d;e ¦
+                    sleep 2; false ¦ 2 ¦ 1 ¦ ¦
+                    false && sleep 9 && echo no; echo yes ¦ 0 ¦ 0 ¦ yes ¦
+                    false; exit ¦ 0 ¦ 1 ¦ ¦
+                    exit 300; sleep 9 ¦ 0 ¦ 44 ¦ ¦
+                    set -e; false && true; echo a >&2; false; echo b ¦ 0 ¦ 1 ¦ a ¦
+                    exec sleep 3; exit 1 ¦ 3 ¦ 0 ¦ ¦
+                    echo a; echo $HOME; echo b; exit 2 ¦ 0 ¦ 2 ¦ a ¦ an echo with variables
+                    echo a > /file ¦ 0 ¦ 0 ¦ ¦ an echo with variables
+                    echo a | grep b ¦ 1 ¦ 0 ¦ ¦ its command
+                    migrate --password=x; sleep 4; exit 3 ¦ 4 ¦ 3 ¦ ¦ the command "migrate"
+                    TOKEN=x migrate ¦ 1 ¦ 0 ¦ ¦ its command
+                    exit $CODE ¦ 1 ¦ 0 ¦ ¦ the command "exit"
+                    sleep $(N) ¦ 1 ¦ 0 ¦ ¦ the command "sleep"
+                    /bim/sleep 5 ¦ 1 ¦ 0 ¦ ¦ the command "/bim/sleep"
+                    false || exit 3 ¦ 1 ¦ 0 ¦ ¦ its shell script
+                    if up; then exit 1; fi ¦ 1 ¦ 0 ¦ ¦ its shell script
+                    echo "a ¦ 1 ¦ 0 ¦ ¦ its shell script
+                    while true; do up && break; done ¦ 1 ¦ 0 ¦ ¦ its shell script
+                    i=0; while true; do echo $i; sleep 1; done ¦ ¦ 0 ¦ ¦ its endless loop
+                    tail -f /dev/null; exit 1 ¦ ¦ 0 ¦ ¦ the command "tail"
+                    """)
+    void theScriptOfAJobIsRead(
+            String text,
+            @Nullable Long seconds,
+            int code,
+            @Nullable String output,
+            @Nullable String notRun) {
+        PodContainer container =
+                container(JOB, "command: [sh, -c, '%s']".formatted(text.replace("'", "''")), "");
+        RunTime run = new RunTime(container, true);
+        assertThat(run.life()).isEqualTo(time(seconds));
+        assertThat(run.exitCode()).isEqualTo(code);
+        assertThat(run.script().output())
+                .extracting(Script.Output::text)
+                .isEqualTo(output == null ? List.of() : List.of(output));
+        assertThat(NotRun.of(container, run, true))
+                .startsWith(
+                        notRun == null ? "Its command was read, not run." : "Not run: " + notRun)
+                .doesNotContain("=x");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    image: nginx |
+                    command: [frobnicate] |
+                    command: ['sleep 5'] |
+                    command: [sh, -c, sleep, '5'] |
+                    args: [sleep, '5'] | 5
+                    args: [wget, web], stdinOnce: true | 0
+                    """)
+    void otherPodsEndOnlyIfTheirCommandDoesOrSomebodyWaits(String fields, @Nullable Long seconds) {
+        assertThat(new RunTime(container("", fields, ""), true).life()).isEqualTo(time(seconds));
+    }
+
+    @Test
+    void theEventNamesWhatWasAssumed() {
+        PodContainer container =
+                container(
+                        "annotations: {jarnetes.io/exit-code: x}",
+                        "livenessProbe: {}, lifecycle: {preStop: {httpGet: {}}, postStart: {sleep: {seconds: 1}}}, volumeMounts: [{name: v}]",
+                        "securityContext: {runAsNonRoot: true}, volumes: [{name: v, nfs: {}}, {name: unused, nfs: {}}]");
+        assertThat(NotRun.of(container, new RunTime(container, true), true))
+                .isEqualTo(
+                        "Not run: the image's own command, the liveness probe, the preStop hook. It is"
+                                + " assumed to keep running. Not checked: the nfs volume \"v\", whether the"
+                                + " image's user is root. jarnetes.io/exit-code must be a number. Use real"
+                                + " workers to see the real result.");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    nginx |
+                    Registry.example:5000/a__b/c--d.e:V1.0-x |
+                    [::1]:5000/a |
+                    a@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef |
+                    NGINX:latest | repository name (library/NGINX) must be lowercase
+                    nginx: | invalid reference format
+                    nginx::1 | invalid reference format
+                    https://example.com/a | invalid reference format
+                    a_-b | invalid reference format
+                    a@sha256:0123456789abcdef0123456789abcdef | invalid checksum digest length
+                    """)
+    void imageNamesAreChecked(String image, @Nullable String fault) {
+        assertThat(Images.invalid(image).orElse("valid")).endsWith(fault == null ? "valid" : fault);
     }
 }

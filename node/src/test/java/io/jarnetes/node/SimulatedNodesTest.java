@@ -36,7 +36,9 @@ class SimulatedNodesTest {
     private static final Duration STOPPING = Duration.ofSeconds(1);
 
     private final FakeCluster cluster =
-            new FakeCluster(1, List.of(Resource.PODS, Resource.NODES, Resource.LEASES));
+            new FakeCluster(
+                    1,
+                    List.of(Resource.PODS, Resource.NODES, Resource.LEASES, Resource.CONFIG_MAPS));
     private final FakeStore store = cluster.store();
     private final FakeApiServer server = cluster.server();
     private final List<SimulatedNodes> running = new ArrayList<>();
@@ -46,7 +48,7 @@ class SimulatedNodesTest {
         for (String name : names) {
             nodes.add(new SimulatedNodesConfig.SimulatedNode(name, nodes.size(), server.config()));
         }
-        return start(new SimulatedNodesConfig(nodes, "v9.8.7", null));
+        return start(new SimulatedNodesConfig(nodes, "v9.8.7", null, true));
     }
 
     private SimulatedNodes start(SimulatedNodesConfig config) {
@@ -89,7 +91,7 @@ class SimulatedNodesTest {
     void volumesAreSimulatedIfConfigured() {
         SimulatedNodesConfig.SimulatedNode node =
                 new SimulatedNodesConfig.SimulatedNode("a", 0, server.config());
-        start(new SimulatedNodesConfig(List.of(node), "v1", server.config()));
+        start(new SimulatedNodesConfig(List.of(node), "v1", server.config(), true));
         cluster.until(
                 "the default StorageClass",
                 () -> store.find(Resource.STORAGE_CLASSES, "", "standard").isPresent());
@@ -106,7 +108,12 @@ class SimulatedNodesTest {
         var node = new SimulatedNodesConfig.SimulatedNode("a", 0, server.config());
         var config =
                 new SimulatedNodesConfig(
-                        List.of(node), "v1", null, new InetSocketAddress("127.0.0.1", 0), true);
+                        List.of(node),
+                        "v1",
+                        null,
+                        new InetSocketAddress("127.0.0.1", 0),
+                        true,
+                        true);
         start(config);
         cluster.settle();
         JsonNode made = store.get(Resource.NODES, "", "a").tree();
@@ -195,6 +202,38 @@ class SimulatedNodesTest {
                                         .path(0),
                                 "address"));
         assertThat(pod("r").text("status", "phase")).isEqualTo("Pending");
+    }
+
+    @Test
+    void aPodWaitsForItsConfigMapThroughARestartOfItsNode() {
+        AtomicInteger unauthorized = new AtomicInteger(2);
+        server.refuse(ask ->
+                ask.resource().equals(Resource.CONFIG_MAPS) && unauthorized.getAndDecrement() > 0
+                        ? ApiException.of(
+                                403,
+                                Json.of(
+                                        "message",
+                                        "no relationship found between node 'a' and this object"))
+                        : null);
+        store.put(
+                Resource.PODS,
+                KubeObject.of(
+                        TestObjects.yaml(
+                                """
+                                {metadata: {namespace: ns, name: p}, spec: {nodeName: a, containers:
+                                  [{name: c, image: x, envFrom: [{configMapRef: {name: m}}]}]}}
+                                """)));
+        SimulatedNodes first = start("a");
+        cluster.until("the event", () -> reasons().contains("Failed"));
+        assertThat(pod("p").status().toString()).contains("CreateContainerConfigError");
+        first.close();
+        start("a");
+        cluster.settle();
+        store.put(
+                Resource.CONFIG_MAPS,
+                KubeObject.of(TestObjects.yaml("{metadata: {namespace: ns, name: m}}")));
+        cluster.advance(Duration.ofSeconds(10));
+        cluster.until("the pod to run", () -> runs("p"));
     }
 
     @Test
@@ -312,7 +351,7 @@ class SimulatedNodesTest {
                                     "{metadata: {namespace: ns, name: "
                                             + name
                                             + "}, spec: {nodeName: a, containers: [{name: c,"
-                                            + " ports: [{hostPort: 80}]}]}}")));
+                                            + " image: x, ports: [{hostPort: 80}]}]}}")));
         }
         start("a");
         // A pod that does not fit waits for a second.

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.components;
 
+import io.jarnetes.apiserver.server.admission.MissingAddons;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.directory.Ports;
@@ -240,10 +241,12 @@ public final class CommandLines {
         if (options.workers().enabled()) {
             return workers.missingAddons();
         }
-        // The API server itself serves the metrics of simulated nodes.
-        return options.nodes() > 0
-                ? List.of("network-policy", "ingress", "load-balancer")
-                : List.of();
+        // The API server itself serves the metrics of simulated nodes that check Pods.
+        return MissingAddons.NAMES.stream()
+                .filter(name -> options.nodes() > 0)
+                .filter(name ->
+                        !name.equals(MissingAddons.METRICS) || !options.components().checkPods())
+                .toList();
     }
 
     private List<String> controllerManager() {
@@ -290,6 +293,9 @@ public final class CommandLines {
             args.add("--kubeconfig=" + file(node + ".kubeconfig"));
         }
         args.add("--volumes-kubeconfig=" + file("admin.kubeconfig"));
+        if (!options.components().checkPods()) {
+            args.add("--check-pods=false");
+        }
         return new Line(Switches.NODES, "node", args);
     }
 

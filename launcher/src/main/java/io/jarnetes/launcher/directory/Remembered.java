@@ -45,6 +45,7 @@ public final class Remembered {
     private static final String MEDIA_TYPE = "storage-media-type";
     private static final String VERBOSITY = "v";
     private static final String TEMPORARY = "temporary";
+    private static final String CHECK_PODS = "check-pods";
     private static final String API_ONLY = "api-only";
     private static final String ARGS = "-args";
     private static final String PROCESS = "process";
@@ -166,11 +167,15 @@ public final class Remembered {
         for (String program : ComponentOptions.PROGRAMS) {
             args.put(program, values.getProperty(program + ARGS, "").lines().toList());
         }
-        return new ComponentOptions(Boolean.parseBoolean(values.getProperty(API_ONLY)), args);
+        return new ComponentOptions(
+                Boolean.parseBoolean(values.getProperty(API_ONLY)),
+                args,
+                Boolean.parseBoolean(values.getProperty(CHECK_PODS)));
     }
 
     private void setComponents(ComponentOptions components) {
         values.setProperty(API_ONLY, String.valueOf(components.apiOnly()));
+        values.setProperty(CHECK_PODS, String.valueOf(components.checkPods()));
         for (String program : ComponentOptions.PROGRAMS) {
             values.setProperty(program + ARGS, String.join("\n", components.args(program)));
         }

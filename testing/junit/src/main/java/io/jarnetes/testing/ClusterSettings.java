@@ -9,11 +9,17 @@ import java.util.List;
  * @param members the number of etcd's members
  * @param nodes the number of simulated nodes, which are named from node-0 on
  * @param apiOnly whether only etcd and the API server run
+ * @param checkPods whether the nodes check Pods as a kubelet does
  * @param load files or class path resources with Kubernetes objects, in order
  * @param flags additional flags of {@code jarnetes up}
  */
 record ClusterSettings(
-        int members, int nodes, boolean apiOnly, List<String> load, List<String> flags) {
+        int members,
+        int nodes,
+        boolean apiOnly,
+        boolean checkPods,
+        List<String> load,
+        List<String> flags) {
 
     static final int MEMBERS = 1;
     static final int NODES = 2;
@@ -39,6 +45,9 @@ record ClusterSettings(
         }
         if (apiOnly) {
             words.add("--api-only");
+        }
+        if (checkPods) {
+            words.add("--check-pods");
         }
         words.addAll(flags);
         return words;

@@ -294,6 +294,7 @@ public final class JarnetesCluster implements AutoCloseable {
         private int members = ClusterSettings.MEMBERS;
         private int nodes = ClusterSettings.NODES;
         private boolean apiOnly;
+        private boolean checkPods;
         private final List<String> load = new ArrayList<>();
         private final List<String> flags = new ArrayList<>();
 
@@ -314,6 +315,12 @@ public final class JarnetesCluster implements AutoCloseable {
         /** Runs only etcd and the API server; see {@link JarnetesTest#apiOnly}. */
         public Builder apiOnly() {
             apiOnly = true;
+            return this;
+        }
+
+        /** Has the nodes check Pods as a kubelet does; see {@link JarnetesTest#checkPods}. */
+        public Builder checkPods() {
+            checkPods = true;
             return this;
         }
 
@@ -338,7 +345,8 @@ public final class JarnetesCluster implements AutoCloseable {
          * @throws JarnetesException if it can't be started; the message says why
          */
         public JarnetesCluster start() {
-            return JarnetesCluster.start(new ClusterSettings(members, nodes, apiOnly, load, flags));
+            return JarnetesCluster.start(
+                    new ClusterSettings(members, nodes, apiOnly, checkPods, load, flags));
         }
     }
 }

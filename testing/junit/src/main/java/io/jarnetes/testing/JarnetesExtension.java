@@ -149,6 +149,7 @@ final class JarnetesExtension
                 annotation.members(),
                 annotation.nodes(),
                 annotation.apiOnly(),
+                annotation.checkPods(),
                 List.of(annotation.load()),
                 List.of(annotation.flags()));
     }

@@ -47,6 +47,13 @@ public @interface JarnetesTest {
     boolean apiOnly() default false;
 
     /**
+     * Whether the simulated nodes check Pods as a kubelet does. A Pod then waits for a missing
+     * ConfigMap, a Job that runs {@code exit 1} fails, crashes back off, and autoscalers get
+     * metrics. By default, Pods become ready whatever they refer to or run.
+     */
+    boolean checkPods() default false;
+
+    /**
      * Files or class path resources, in YAML or JSON, with Kubernetes objects that must exist
      * before the tests, such as CustomResourceDefinitions.
      */

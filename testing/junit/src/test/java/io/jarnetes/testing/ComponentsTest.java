@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests choose the components and their flags. */
 @Tag("e2e")
@@ -50,6 +52,27 @@ class ComponentsTest {
             assertThat(client.namespaces().list().getItems())
                     .map(namespace -> namespace.getMetadata().getName())
                     .containsExactly("default", "kube-node-lease", "kube-public", "kube-system");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, Running", "true, Failed"})
+    void podsAreCheckedOnlyOnRequest(boolean checks, String phase) {
+        JarnetesCluster.Builder builder = JarnetesCluster.builder();
+        try (JarnetesCluster cluster = (checks ? builder.checkPods() : builder).start()) {
+            KubernetesClient client = cluster.client();
+            Pod pod =
+                    client.run()
+                            .inNamespace("default")
+                            .withNewRunConfig()
+                            .withName("p")
+                            .withImage("busybox")
+                            .withCommand("false")
+                            .withRestartPolicy("Never")
+                            .done();
+            // This waits until all controllers are done.
+            cluster.save("started");
+            assertThat(client.resource(pod).get().getStatus().getPhase()).isEqualTo(phase);
         }
     }
 

@@ -74,7 +74,7 @@ class MissingAddonsTest {
                     .contains("not enforced: the nodes are simulated")
                     .contains("--workers 2 --addons=network-policy");
             assertThat(create(client, INGRESSES, INGRESS)).contains("--addons=ingress");
-            assertThat(create(client, AUTOSCALERS, AUTOSCALER)).isEmpty();
+            assertThat(create(client, AUTOSCALERS, AUTOSCALER)).contains("jarnetes.io/cpu-usage");
 
             String web = "{'metadata': {'name': 'web'}, 'spec': {'ports': [{'port': 80}]}}";
             assertThat(send(client, "POST", SERVICES, web)).isEmpty();

@@ -85,6 +85,58 @@ class SimulatedServersTest {
         }
     }
 
+    @Test
+    void metricsComeFromAnnotationsAlsoWhenMetricsServerIsInstalled() throws Exception {
+        try (ServedApi api =
+                        new ServedApi(
+                                dir,
+                                "--simulated-nodes=node-0",
+                                "--disable-admission-plugins=ServiceAccount");
+                ServedClient client = new ServedClient(api.url())) {
+            for (List<String> each : SERVICE) {
+                create(client, each.getFirst(), each.getLast());
+            }
+            String pod =
+                    """
+                    {"metadata": {"name": "p", "labels": {"a": "b"}, "annotations":
+                       {"jarnetes.io/cpu-usage": "251m", "jarnetes.io/memory-usage": "much"}},
+                     "spec": {"nodeName": "node-0", "containers":
+                       [{"name": "c", "image": "i"}, {"name": "d", "image": "i"}]},
+                     "status": {"containerStatuses": [{"name": "c", "state": {"running": {}}},
+                       {"name": "d", "state": {"running": {}}}]}}
+                    """;
+            create(client, SPACE + "pods", pod);
+            String path = "/apis/metrics.k8s.io/v1beta1";
+            String pods = path + "/namespaces/default/pods";
+            assertThat(client.call("GET", pods + "/p", HEADERS, "").status()).isEqualTo(404);
+            assertThat(client.call("PUT", SPACE + "pods/p/status", HEADERS, pod).status())
+                    .isEqualTo(200);
+            assertThat(client.call("GET", pods + "?labelSelector=a%3Dc", HEADERS, "").body())
+                    .contains("\"items\":[]");
+            assertThat(client.call("DELETE", pods + "/p", HEADERS, "").status()).isEqualTo(405);
+
+            String services = "/apis/apiregistration.k8s.io/v1/apiservices";
+            create(
+                    client,
+                    services,
+                    """
+                    {"metadata": {"name": "v1beta1.metrics.k8s.io"}, "spec": {
+                     "group": "metrics.k8s.io", "version": "v1beta1", "insecureSkipTLSVerify": true,
+                     "service": {"name": "hook", "namespace": "default"},
+                     "groupPriorityMinimum": 100, "versionPriority": 100}}
+                    """);
+            String service = services + "/v1beta1.metrics.k8s.io";
+            Eventually.until(
+                    "the API is available",
+                    () -> client.call("GET", service, HEADERS, "").body().contains("Simulated"));
+            assertThat(client.call("GET", path, HEADERS, "").body())
+                    .contains("PodMetrics", "NodeMetrics");
+            ServedClient.Reply reply = client.call("GET", pods + "/p", HEADERS, "");
+            assertThat(reply.body()).contains("\"125m\"", "\"126m\"", "\"512Ki\"");
+            assertThat(reply.headers().get("warning")).contains("jarnetes.io/memory-usage");
+        }
+    }
+
     /** The API must count as available, because otherwise no namespace could be deleted. */
     @Test
     void simulatedAggregatedApisHaveNoResources() throws Exception {

@@ -28,7 +28,10 @@ class WorkshopTest {
 
     @BeforeAll
     static void up() {
-        cluster = ControlPlane.start(UpOptions.ephemeral(dir.resolve("data")), Progress.silent());
+        cluster =
+                ControlPlane.start(
+                        UpOptions.ephemeral(dir.resolve("data")).withCheckedPods(),
+                        Progress.silent());
         tools = Tools.ofUp(cluster.kubeconfig());
     }
 

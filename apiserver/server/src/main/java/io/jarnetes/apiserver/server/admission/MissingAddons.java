@@ -17,7 +17,13 @@ import tools.jackson.databind.JsonNode;
 public record MissingAddons(Set<String> missing, boolean simulated, Listers listers)
         implements AdmissionPlugin {
 
-    private static final String METRICS = "metrics-server";
+    public static final String METRICS = "metrics-server";
+
+    /** For whoever reads the metrics of simulated nodes, or has an autoscaler read them. */
+    public static final String SIMULATED_USAGE =
+            "usage is simulated: it comes from the Pods' annotations jarnetes.io/cpu-usage and"
+                    + " jarnetes.io/memory-usage; only real workers measure it";
+
     private static final String POLICY = "network-policy";
     private static final String INGRESS = "ingress";
     private static final String BALANCER = "load-balancer";
@@ -59,10 +65,7 @@ public record MissingAddons(Set<String> missing, boolean simulated, Listers list
             case "ingresses" ->
                     write.group().equals("networking.k8s.io") ? ingress(object) : Optional.empty();
             case "horizontalpodautoscalers" ->
-                    lacks(
-                            write.group().equals("autoscaling") && !hasOwnMetrics(),
-                            METRICS,
-                            "this autoscaler gets no CPU or memory metrics");
+                    write.group().equals("autoscaling") ? autoscaler() : Optional.empty();
             case "gateways", "httproutes", "grpcroutes" ->
                     needsWorkers(
                             write.group().equals("gateway.networking.k8s.io"),
@@ -104,6 +107,12 @@ public record MissingAddons(Set<String> missing, boolean simulated, Listers list
             case "NodePort" -> needsWorkers(true, "nothing listens on this Service's node ports");
             default -> Optional.empty();
         };
+    }
+
+    private Optional<String> autoscaler() {
+        return simulated && !missing.contains(METRICS)
+                ? Optional.of(SIMULATED_USAGE)
+                : lacks(!hasOwnMetrics(), METRICS, "this autoscaler gets no CPU or memory metrics");
     }
 
     private boolean hasOwnIngress() {

@@ -19,7 +19,6 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,24 +39,26 @@ public final class Aggregation implements Informer.Sink, AutoCloseable {
 
     private final FrontProxy proxy;
     private final ServiceRoutes routes;
-
+    private final SimulatedMetrics simulated;
     private final AvailabilityChecks checks;
     private final AvailabilityMetrics metrics;
     private final Map<String, RemoteApi> byName = new HashMap<>();
     private volatile Map<GroupVersion, RemoteApi> apis = Map.of();
 
     @Inject
-    public Aggregation(
+    Aggregation(
             Registry registry,
             Listers listers,
             FrontProxy proxy,
             ServiceRoutes routes,
+            SimulatedMetrics simulated,
             Metrics metrics,
             InstantSource clock,
             Supervisor supervisor,
             Log log) {
         this.proxy = proxy;
         this.routes = routes;
+        this.simulated = simulated;
         this.metrics = new AvailabilityMetrics(metrics);
 
         this.checks = new AvailabilityChecks(registry, listers, () -> apis, clock, supervisor, log);
@@ -68,12 +69,24 @@ public final class Aggregation implements Informer.Sink, AutoCloseable {
         return (request, response) -> {
             RemoteApi api = apis.isEmpty() ? null : find(request).orElse(null);
             boolean document = !request.info().isResourceRequest();
-            if (api == null || api.simulated() && document) {
+            if (SimulatedMetrics.isAskedFor(request.info()) && simulatesMetrics()) {
+                simulated.serve(request, response);
+            } else if (api == null || (api.simulated() || isReplaced(api)) && document) {
                 own.handle(request, response);
             } else {
                 AggregatedRequests.forward(proxy, api, request, response);
             }
         };
+    }
+
+    /** A metrics-server that the user installs takes over only if it really answers. */
+    private boolean simulatesMetrics() {
+        RemoteApi real = apis.get(SimulatedMetrics.VERSION);
+        return simulated.isOn() && (real == null || real.simulated() || !real.available());
+    }
+
+    private boolean isReplaced(RemoteApi api) {
+        return api.version().equals(SimulatedMetrics.VERSION) && simulatesMetrics();
     }
 
     /** What other servers add to the index of OpenAPI 3: URLs by path. */
@@ -105,7 +118,11 @@ public final class Aggregation implements Informer.Sink, AutoCloseable {
 
     /** The resources that this server serves, followed by the known ones of other servers. */
     public ResourceTable with(ResourceTable own) {
-        Collection<RemoteApi> now = apis.values();
+        List<RemoteApi> remote = apis.values().stream().filter(api -> !isReplaced(api)).toList();
+        return with(simulatesMetrics() ? SimulatedMetrics.addTo(own) : own, remote);
+    }
+
+    private ResourceTable with(ResourceTable own, List<RemoteApi> now) {
         if (now.isEmpty()) {
             return own;
         }
@@ -136,7 +153,7 @@ public final class Aggregation implements Informer.Sink, AutoCloseable {
     public Set<GroupVersion> stale() {
         Set<GroupVersion> stale = new HashSet<>();
         apis.forEach((version, api) -> {
-            if (!api.available()) {
+            if (!api.available() && !isReplaced(api)) {
                 stale.add(version);
             }
         });

@@ -246,8 +246,11 @@ final class AvailabilityChecks implements AutoCloseable {
             // The API counts as available, because no namespace can be deleted while any API is
             // unavailable.
             resources.put(api.version(), List.of());
+            boolean metrics = api.version().equals(SimulatedMetrics.VERSION);
             return new Finding(
-                    "True", RemoteApi.SIMULATED, e.getMessage() + ", so this API has no resources");
+                    "True",
+                    RemoteApi.SIMULATED,
+                    e.getMessage() + (metrics ? "" : ", so this API has no resources"));
         } catch (IOException e) {
             return Finding.bad(
                     "FailedDiscoveryCheck",

@@ -36,7 +36,7 @@ final class RemoteResources {
         return List.copyOf(resources);
     }
 
-    private static ResourceDefinition resource(
+    static ResourceDefinition resource(
             GroupVersion version, String name, JsonNode entry, List<JsonNode> all) {
         GroupVersionKind kind = version.kind(Trees.text(entry, "kind"));
         List<Subresource> subresources =

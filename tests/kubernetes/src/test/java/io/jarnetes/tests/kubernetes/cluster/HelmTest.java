@@ -28,7 +28,10 @@ class HelmTest {
 
     @BeforeAll
     void start(@TempDir Path dir) {
-        cluster = ControlPlane.start(UpOptions.ephemeral(dir.resolve("data")), Progress.silent());
+        cluster =
+                ControlPlane.start(
+                        UpOptions.ephemeral(dir.resolve("data")).withCheckedPods(),
+                        Progress.silent());
         tools = Tools.ofUp(cluster.kubeconfig());
     }
 

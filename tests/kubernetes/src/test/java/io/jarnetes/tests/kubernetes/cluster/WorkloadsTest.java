@@ -27,7 +27,10 @@ class WorkloadsTest {
 
     @BeforeAll
     void start(@TempDir Path dir) {
-        cluster = ControlPlane.start(UpOptions.ephemeral(dir.resolve("data")), Progress.silent());
+        cluster =
+                ControlPlane.start(
+                        UpOptions.ephemeral(dir.resolve("data")).withCheckedPods(),
+                        Progress.silent());
         tools = Tools.ofUp(cluster.kubeconfig());
     }
 
@@ -103,6 +106,51 @@ class WorkloadsTest {
                 .contains("image:     nginx:1.27", "arguments: \"sleep\" \"3\"")
                 .endsWith("with exit code 0\n");
         assertThat(tools.ok(kubectl("logs p --tail=1"))).startsWith("ended:");
+    }
+
+    @Test
+    void anAttachedPodEndsWithItsOutputAndItsExitCode() {
+        String run = kubectl("run x --rm -i --quiet --restart=Never --image=busybox -- ");
+        assertThat(tools.ok(run + "echo hi")).isEqualTo("hi\n");
+        assertThat(tools.run(run + "sh -c 'exit 3'").status()).isEqualTo(3);
+        assertThat(tools.ok(run + "wget web")).startsWith("This container is simulated");
+    }
+
+    /** The node reads the Secret with its own credentials. */
+    @Test
+    void aPodStartsOnceItsSecretExists() {
+        apply(
+                """
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: p}
+                spec:
+                  containers: [{name: c, image: nginx, envFrom: [{secretRef: {name: s}}]}]
+                """);
+        tools.until(kubectl("get pod p"), text -> text.contains("CreateContainerConfigError"));
+        tools.ok(kubectl("create secret generic s --from-literal=a=b"));
+        tools.until(kubectl("get pod p"), text -> text.contains("Running"));
+    }
+
+    @Test
+    void topAndAutoscalersReadTheUsageInAnnotations() {
+        apply(
+                """
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: {name: web}
+                spec:
+                  selector: {matchLabels: {app: web}}
+                  template:
+                    metadata: {labels: {app: web}, annotations: {jarnetes.io/memory-usage: 300Mi}}
+                    spec:
+                      containers: [{name: c, image: nginx, resources: {requests: {memory: 100Mi}}}]
+                """);
+        assertThat(tools.until(kubectl("top pods"), text -> text.contains("300Mi")))
+                .startsWith("Warning: usage is simulated");
+        assertThat(tools.ok("kubectl top nodes")).contains("node-0", "node-1");
+        tools.ok(kubectl("autoscale deployment web --max=3 --memory=100%"));
+        tools.until(kubectl("get deployment web"), text -> text.contains("3/3"));
     }
 
     @Test

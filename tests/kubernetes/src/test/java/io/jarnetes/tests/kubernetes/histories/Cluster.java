@@ -68,7 +68,7 @@ final class Cluster implements AutoCloseable {
         nodes =
                 SimulatedNodes.start(
                         new SimulatedNodesConfig(
-                                simulated, SimulatedNodesConfig.KUBELET_VERSION, config),
+                                simulated, SimulatedNodesConfig.KUBELET_VERSION, config, false),
                         time,
                         log);
         nodes.ready().join();
