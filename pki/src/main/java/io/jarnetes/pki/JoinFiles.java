@@ -31,7 +31,11 @@ public record JoinFiles(Path dir) {
         PemFiles.write(
                 bootstrapKubeconfig(),
                 Kubeconfig.withToken(
-                        server, "bootstrap", authority, TOKEN_ID + "." + tokenSecret()),
+                        Kubeconfig.Context.USUAL,
+                        server,
+                        "bootstrap",
+                        authority,
+                        TOKEN_ID + "." + tokenSecret()),
                 true);
     }
 

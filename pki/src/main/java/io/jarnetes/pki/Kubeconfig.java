@@ -86,8 +86,9 @@ final class Kubeconfig {
                         .formatted(base64(certificate), base64(key));
     }
 
-    static String withToken(String server, String user, String authority, String token) {
-        return withoutCredentials(Context.USUAL, server, user, authority)
+    static String withToken(
+            Context context, String server, String user, String authority, String token) {
+        return withoutCredentials(context, server, user, authority)
                 + "    token: \"%s\"\n".formatted(token);
     }
 

@@ -41,6 +41,17 @@ public record SelfSigned(KeyPair keys, List<X509Certificate> chain) {
                 made.keys.getPrivate(), made.chain.toArray(new X509Certificate[0]));
     }
 
+    /** A kubeconfig for a server on this machine that has this certificate. */
+    public String kubeconfig(String context, String server, String user, String token) {
+        return Kubeconfig.withToken(
+                        new Kubeconfig.Context(context, "default"),
+                        server,
+                        user,
+                        PemFiles.pem(chain.getLast()),
+                        token)
+                .replace("    server: ", "    disable-compression: true\n    server: ");
+    }
+
     private static SelfSigned make(
             List<String> hosts, Duration validity, Clock clock, SecureRandom random) {
         String name = hosts.isEmpty() ? "localhost" : hosts.get(0);

@@ -10,6 +10,7 @@ import io.jarnetes.apiserver.server.bootstrap.Bootstrap;
 import io.jarnetes.apiserver.server.bootstrap.Hooks;
 import io.jarnetes.apiserver.server.bootstrap.Signal;
 import io.jarnetes.apiserver.server.customresources.CustomResources;
+import io.jarnetes.apiserver.server.discovery.OtherServers;
 import io.jarnetes.apiserver.server.endpoints.Patcher;
 import io.jarnetes.apiserver.server.endpoints.ResourceHandler;
 import io.jarnetes.apiserver.server.endpoints.SchemaPatcher;
@@ -22,6 +23,7 @@ import io.jarnetes.apiserver.server.http.HttpServer;
 import io.jarnetes.apiserver.server.http.Loops;
 import io.jarnetes.apiserver.server.http.RequestFilters;
 import io.jarnetes.apiserver.server.http.answers.PathMux;
+import io.jarnetes.apiserver.server.openapi.OpenApiDocuments;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.printers.Tables;
 import io.jarnetes.apiserver.server.routes.NonResourcePaths;
@@ -146,6 +148,12 @@ interface ServingModule {
     static TablePrinter tables(CustomResources customs, Tables tables, InstantSource clock) {
         return customs.tables(new PrinterTables(tables, clock), tables);
     }
+
+    @Binds
+    OtherServers others(Aggregation aggregation);
+
+    @Binds
+    OpenApiDocuments openApi(CustomResources customs);
 
     @Binds
     Patcher patcher(SchemaPatcher patcher);

@@ -153,6 +153,24 @@ class ArchitectureTest {
                             "io.jarnetes.etcd.raft..");
 
     @ArchTest
+    static final ArchRule never11TheReadOnlyApiHasNothingThatDials =
+            noClasses()
+                    .that()
+                    .resideInAPackage("io.jarnetes.apiserver.server.readonly..")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(
+                            "io.jarnetes.net..",
+                            "io.jarnetes.apiserver.server",
+                            "..server.admission.*..",
+                            "..server.aggregation..",
+                            "..server.authentication.jwt..",
+                            "..server.authorization.modes..",
+                            "..server.nodes..",
+                            "..server.reviews..",
+                            "..server.webhook..");
+
+    @ArchTest
     static final ArchRule never5PackagesFormNoCycles =
             slices().matching("io.jarnetes.apiserver.server.(**)").should().beFreeOfCycles();
 

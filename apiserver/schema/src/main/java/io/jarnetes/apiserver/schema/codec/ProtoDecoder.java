@@ -17,8 +17,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -28,13 +30,32 @@ import tools.jackson.databind.node.ObjectNode;
 /** Protobuf to raw trees; {@link Converter} makes them canonical. Unknown numbers are skipped. */
 final class ProtoDecoder {
     static final byte[] MAGIC = {'k', '8', 's', 0};
+    private static final int MAX_SKIPPED = 10;
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private final Schema schema;
+    private final Numbers numbers;
+    private final Set<String> skipped = new LinkedHashSet<>();
     private int depth;
 
+    /** Finds the field with a protobuf number. */
+    @FunctionalInterface
+    interface Numbers {
+        @Nullable FieldSchema field(TypeSchema type, int number);
+    }
+
     ProtoDecoder(Schema schema) {
+        this(schema, TypeSchema::numbered);
+    }
+
+    ProtoDecoder(Schema schema, Numbers numbers) {
         this.schema = schema;
+        this.numbers = numbers;
+    }
+
+    /** The first few unknown fields that had a value. */
+    Set<String> skipped() {
+        return skipped;
     }
 
     /**
@@ -102,7 +123,7 @@ final class ProtoDecoder {
         CodedInputStream in = ProtoInput.of(bytes);
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             int number = WireFormat.getTagFieldNumber(tag);
-            FieldSchema field = type.numbered(number);
+            FieldSchema field = numbers.field(type, number);
             String inline = type.inlines().get(number);
             if (field != null) {
                 ProtoInput.checkWireType(field, tag);
@@ -110,10 +131,22 @@ final class ProtoDecoder {
             } else if (inline != null) {
                 struct(schema.require(inline), in.readBytes(), object);
             } else {
-                in.skipField(tag);
+                boolean empty = skipEmpty(in, tag);
+                if (!empty && skipped.size() < MAX_SKIPPED) {
+                    skipped.add("field " + number + " of " + type.goName());
+                }
             }
         }
         depth--;
+    }
+
+    /** Skips a field, and returns whether it was a zero, which Go writes for unset fields too. */
+    private static boolean skipEmpty(CodedInputStream in, int tag) throws IOException {
+        return switch (WireFormat.getTagWireType(tag)) {
+            case WireFormat.WIRETYPE_VARINT -> in.readInt64() == 0;
+            case WireFormat.WIRETYPE_LENGTH_DELIMITED -> in.readBytes().isEmpty();
+            default -> !in.skipField(tag);
+        };
     }
 
     /**

@@ -105,7 +105,7 @@ final class SchemaCodec implements TreeCodec {
         return decode(tree, expected, List.of());
     }
 
-    private static DecodeException notRegistered(GroupVersionKind kind) {
+    static DecodeException notRegistered(GroupVersionKind kind) {
         return new DecodeException(
                 "no kind \""
                         + kind.kind()
@@ -288,7 +288,7 @@ final class SchemaCodec implements TreeCodec {
         return inProtobuf(kind).isPresent();
     }
 
-    private Optional<TypeSchema> inProtobuf(GroupVersionKind kind) {
+    Optional<TypeSchema> inProtobuf(GroupVersionKind kind) {
         GroupVersion numbered = SAME_NUMBERS.getOrDefault(kind.groupVersion(), kind.groupVersion());
         return schema.type(numbered.kind(kind.kind())).filter(TypeSchema::protobuf);
     }

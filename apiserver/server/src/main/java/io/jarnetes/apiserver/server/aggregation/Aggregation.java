@@ -5,6 +5,7 @@ import io.jarnetes.apiserver.schema.GroupVersion;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.server.admission.Listers;
+import io.jarnetes.apiserver.server.discovery.OtherServers;
 import io.jarnetes.apiserver.server.endpoints.request.ApiHandler;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.informers.Informer;
@@ -32,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The APIServices that other servers serve. */
 @Singleton
-public final class Aggregation implements Informer.Sink, AutoCloseable {
+public final class Aggregation implements Informer.Sink, OtherServers, AutoCloseable {
 
     /** The path of a version's OpenAPI document begins with this. */
     private static final String OPENAPI = "/openapi/v3";
@@ -89,7 +90,7 @@ public final class Aggregation implements Informer.Sink, AutoCloseable {
         return api.version().equals(SimulatedMetrics.VERSION) && simulatesMetrics();
     }
 
-    /** What other servers add to the index of OpenAPI 3: URLs by path. */
+    @Override
     public Map<String, String> openApi() {
         Map<String, String> documents = new TreeMap<>();
         for (RemoteApi api : apis.values()) {
@@ -116,7 +117,7 @@ public final class Aggregation implements Informer.Sink, AutoCloseable {
                 : Optional.empty();
     }
 
-    /** The resources that this server serves, followed by the known ones of other servers. */
+    @Override
     public ResourceTable with(ResourceTable own) {
         List<RemoteApi> remote = apis.values().stream().filter(api -> !isReplaced(api)).toList();
         return with(simulatesMetrics() ? SimulatedMetrics.addTo(own) : own, remote);
@@ -149,7 +150,7 @@ public final class Aggregation implements Informer.Sink, AutoCloseable {
         return own.plus(more, resources);
     }
 
-    /** The versions whose server is unavailable, so that their resources may be out of date. */
+    @Override
     public Set<GroupVersion> stale() {
         Set<GroupVersion> stale = new HashSet<>();
         apis.forEach((version, api) -> {

@@ -129,6 +129,14 @@ record CustomDefinition(
                         .toList());
     }
 
+    /** The group, with the stored version at a higher priority than {@link #apiGroup} gives any. */
+    ApiGroup storedVersionFirst() {
+        return new ApiGroup(
+                group,
+                GROUP_PRIORITY,
+                List.of(new ApiGroup.ApiVersion(stored().name(), VERSION_PRIORITY + 1)));
+    }
+
     /** One resource for each served version. */
     List<ResourceDefinition> resources() {
         return versions.stream().filter(CustomVersion::served).map(this::resource).toList();

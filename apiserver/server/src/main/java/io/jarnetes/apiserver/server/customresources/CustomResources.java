@@ -14,6 +14,7 @@ import io.jarnetes.apiserver.server.customresources.schema.StructuralSchema;
 import io.jarnetes.apiserver.server.endpoints.encoding.TablePrinter;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.informers.Informer;
+import io.jarnetes.apiserver.server.openapi.OpenApiDocuments;
 import io.jarnetes.apiserver.server.openapi.OpenApiV2;
 import io.jarnetes.apiserver.server.openapi.OpenApiV3;
 import io.jarnetes.apiserver.server.printers.Tables;
@@ -52,7 +53,7 @@ import tools.jackson.databind.node.ObjectNode;
  * missing. A request for one resource depends only on its own definition.
  */
 @Singleton
-public final class CustomResources implements ServedResources, AutoCloseable {
+public final class CustomResources implements ServedResources, OpenApiDocuments, AutoCloseable {
 
     private static final GroupResource DEFINITIONS =
             new GroupResource("apiextensions.k8s.io", "customresourcedefinitions");
@@ -268,12 +269,12 @@ public final class CustomResources implements ServedResources, AutoCloseable {
         return new CustomCodec(codec, this::versionOf);
     }
 
-    /** OpenAPI 3 of everything that is served now. */
+    @Override
     public OpenApiV3 openApiV3() {
         return openApi.v3(complete());
     }
 
-    /** OpenAPI 2 of everything that is served now. */
+    @Override
     public OpenApiV2 openApiV2() {
         return openApi.v2(complete());
     }

@@ -14,7 +14,6 @@ import io.jarnetes.apiserver.server.registry.generic.StatusStore;
 import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
 import io.jarnetes.apiserver.server.storage.ResourceStorage;
 import io.jarnetes.apiserver.server.storage.Storage;
-import io.jarnetes.kubemodel.Trees;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -127,16 +126,9 @@ final class CustomStores {
         }
         CustomVersion.Scale scale = version.scale();
         if (scale != null) {
-            stores.put("scale", scale(store, scale));
+            stores.put("scale", new ScaleStore(store, scale.replicas(), scale::selectorOf));
         }
         return Map.copyOf(stores);
-    }
-
-    private static ScaleStore scale(GenericStore store, CustomVersion.Scale scale) {
-        ScaleStore.Replicas replicas =
-                new ScaleStore.Replicas(names(scale.specReplicas()), names(scale.statusReplicas()));
-        String[] selector = names(scale.selector()).toArray(String[]::new);
-        return new ScaleStore(store, replicas, object -> Trees.text(object, selector));
     }
 
     /** The fields of a path such as {@code .spec.replicas}. */

@@ -4,6 +4,8 @@ import io.jarnetes.apiserver.server.customresources.schema.EmbeddedObjects;
 import io.jarnetes.apiserver.server.customresources.schema.Pruning;
 import io.jarnetes.apiserver.server.customresources.schema.StructuralSchema;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.generic.ScaleStore;
+import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +34,17 @@ record CustomVersion(
         String deprecation) {
 
     /** Where the scale subresource finds its values, such as {@code .spec.replicas}. */
-    record Scale(String specReplicas, String statusReplicas, String selector) {}
+    record Scale(String specReplicas, String statusReplicas, String selector) {
+
+        ScaleStore.Replicas replicas() {
+            return new ScaleStore.Replicas(
+                    CustomStores.names(specReplicas), CustomStores.names(statusReplicas));
+        }
+
+        String selectorOf(ObjectNode object) {
+            return Trees.text(object, CustomStores.names(selector).toArray(String[]::new));
+        }
+    }
 
     /** A column of {@code kubectl get}. */
     record PrinterColumn(

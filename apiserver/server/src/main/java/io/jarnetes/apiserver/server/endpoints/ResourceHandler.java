@@ -33,6 +33,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything below {@code /api/V/} and {@code /apis/G/V/}: finds the resource and passes the
@@ -51,11 +52,12 @@ public final class ResourceHandler implements ApiHandler {
     private final ReadVerbs reads;
     private final WriteVerbs writes;
     private final DeleteVerbs deletes;
-    private final ConnectVerbs connects;
+    private final @Nullable ConnectVerbs connects;
     private final ListForms forms = new ListForms();
 
     /**
      * @param table the resources that are served now; custom ones come and go
+     * @param connections null for a server that never reaches a node or a Pod
      */
     @Inject
     public ResourceHandler(
@@ -69,11 +71,12 @@ public final class ResourceHandler implements ApiHandler {
             AdmissionChain admission,
             Authorizer authorizer,
             WatchHandler watches,
-            Connections connections,
+            @Nullable Connections connections,
             InstantSource clock) {
         this.table = table;
         this.registry = registry;
-        this.connects = new ConnectVerbs(connections, admission, authorizer);
+        this.connects =
+                connections == null ? null : new ConnectVerbs(connections, admission, authorizer);
         this.codec = codec;
         this.converter = converter;
         this.tables = tables;
@@ -148,8 +151,15 @@ public final class ResourceHandler implements ApiHandler {
             case UPDATE -> served.run(() -> writes.update(call.get()));
             case PATCH -> served.run(() -> writes.patch(call.get()));
             case DELETE, DELETE_COLLECTION -> served.run(() -> deletes.handle(route, call.get()));
-            case LOG, STREAM, PROXY ->
-                    connects.handle(route, definition, request, response, warnings);
+            case LOG, STREAM, PROXY -> {
+                if (connects == null) {
+                    throw ApiException.badRequest(
+                            "this API shows only what etcd has stored: logs, exec, attach,"
+                                    + " port-forward and proxy need a node, and no address from the"
+                                    + " data is ever dialled");
+                }
+                connects.handle(route, definition, request, response, warnings);
+            }
         }
     }
 

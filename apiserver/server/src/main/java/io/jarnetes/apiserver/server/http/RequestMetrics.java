@@ -77,7 +77,7 @@ public final class RequestMetrics {
             Histogram duration, @Nullable Histogram ownDuration, Map<Integer, Counter> codes) {}
 
     @Inject
-    RequestMetrics(Metrics metrics, ServedResources resources) {
+    public RequestMetrics(Metrics metrics, ServedResources resources) {
         this.resources = resources;
         requests =
                 metrics.counters(

@@ -4,8 +4,8 @@ import io.jarnetes.apiserver.schema.ApiGroup;
 import io.jarnetes.apiserver.schema.GroupVersion;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.server.admission.MissingAddons;
-import io.jarnetes.apiserver.server.aggregation.Aggregation;
 import io.jarnetes.apiserver.server.discovery.Discovery;
+import io.jarnetes.apiserver.server.discovery.OtherServers;
 import io.jarnetes.apiserver.server.endpoints.Warnings;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
@@ -26,10 +26,10 @@ final class DiscoveryPaths {
 
     private final ResourceTable builtIn;
     private final ServedResources own;
-    private final Aggregation others;
+    private final OtherServers others;
     private final PublicAddress address;
     private final Documents documents;
-    private final MissingAddons addons;
+    private final Supplier<Optional<String>> topWarning;
 
     /**
      * @param own the resources of this server
@@ -39,16 +39,29 @@ final class DiscoveryPaths {
     DiscoveryPaths(
             ResourceTable builtIn,
             ServedResources own,
-            Aggregation others,
+            OtherServers others,
             PublicAddress address,
             Documents documents,
             MissingAddons addons) {
+        this(builtIn, own, others, address, documents, addons::top);
+    }
+
+    /**
+     * @param topWarning why {@code kubectl top} can't work
+     */
+    DiscoveryPaths(
+            ResourceTable builtIn,
+            ServedResources own,
+            OtherServers others,
+            PublicAddress address,
+            Documents documents,
+            Supplier<Optional<String>> topWarning) {
         this.builtIn = builtIn;
         this.own = own;
         this.others = others;
         this.address = address;
         this.documents = documents;
-        this.addons = addons;
+        this.topWarning = topWarning;
     }
 
     void install(PathMux mux) {
@@ -90,7 +103,9 @@ final class DiscoveryPaths {
         // kubectl says which command it runs. This one looks here for the metrics, and gives up.
         if (request.headers().all("Kubectl-Command").stream()
                 .anyMatch(command -> command.startsWith("kubectl top"))) {
-            addons.top().ifPresent(text -> response.addHeader("Warning", Warnings.header(text)));
+            topWarning
+                    .get()
+                    .ifPresent(text -> response.addHeader("Warning", Warnings.header(text)));
         }
         Discovery now = discovery();
         documents.write(request, response, new Both(now::groupList, now::aggregatedGroups));

@@ -1,16 +1,22 @@
 package io.jarnetes.apiserver.server.routes;
 
+import io.jarnetes.apiserver.schema.ResourceTable;
+import io.jarnetes.apiserver.server.discovery.OtherServers;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.http.answers.Answers;
+import io.jarnetes.apiserver.server.http.answers.Documents;
 import io.jarnetes.apiserver.server.http.answers.PathMux;
+import io.jarnetes.apiserver.server.openapi.OpenApiDocuments;
+import io.jarnetes.apiserver.server.registry.ServedResources;
 import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.kubemodel.Trees;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -44,6 +50,29 @@ public final class NonResourcePaths {
         mux.handle("/statusz", NonResourcePaths::zPages);
         mux.handle("/", this::root);
         mux.handle("/index.html", this::root);
+    }
+
+    /** Only the version, discovery and OpenAPI, for a server that stands alone. */
+    public static PathMux documents(
+            ResourceTable builtIn,
+            ServedResources served,
+            OpenApiDocuments openApi,
+            PublicAddress address,
+            Documents documents) {
+        PathMux mux = new PathMux();
+        mux.handle("/version", NonResourcePaths::version);
+        mux.handle("/version/", NonResourcePaths::version);
+        OtherServers none = new OtherServers() {};
+        new DiscoveryPaths(
+                        builtIn,
+                        served,
+                        none,
+                        address,
+                        documents,
+                        () -> Optional.of("etcd doesn't store metrics"))
+                .install(mux);
+        new OpenApiPaths(openApi, none).install(mux);
+        return mux;
     }
 
     public PathMux mux() {

@@ -1,12 +1,12 @@
 package io.jarnetes.apiserver.server.routes;
 
-import io.jarnetes.apiserver.server.aggregation.Aggregation;
-import io.jarnetes.apiserver.server.customresources.CustomResources;
 import io.jarnetes.apiserver.server.discovery.ETag;
+import io.jarnetes.apiserver.server.discovery.OtherServers;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.http.answers.Answers;
 import io.jarnetes.apiserver.server.http.answers.PathMux;
+import io.jarnetes.apiserver.server.openapi.OpenApiDocuments;
 import io.jarnetes.kubemodel.Trees;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
@@ -34,15 +34,15 @@ final class OpenApiPaths {
 
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
-    private final CustomResources documents;
-    private final Aggregation others;
+    private final OpenApiDocuments documents;
+    private final OtherServers others;
 
     /**
      * @param documents the documents of this server
      * @param others the URLs of the documents of aggregated servers
      */
     @Inject
-    OpenApiPaths(CustomResources documents, Aggregation others) {
+    OpenApiPaths(OpenApiDocuments documents, OtherServers others) {
         this.documents = documents;
         this.others = others;
     }

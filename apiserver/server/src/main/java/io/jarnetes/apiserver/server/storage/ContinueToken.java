@@ -16,14 +16,14 @@ import tools.jackson.databind.node.ObjectNode;
  * @param revision of the list that is continued; {@link #INCONSISTENT} for "as of now"
  * @param start the first key, without the list's prefix
  */
-record ContinueToken(long revision, String start) {
+public record ContinueToken(long revision, String start) {
 
     static final long INCONSISTENT = -1;
 
     private static final String VERSION = "meta.k8s.io/v1";
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
-    String encode() {
+    public String encode() {
         ObjectNode token = MAPPER.createObjectNode();
         token.put("v", VERSION);
         token.put("rv", revision);
@@ -34,7 +34,7 @@ record ContinueToken(long revision, String start) {
     }
 
     /** {@code text} as a token; throws INVALID in upstream's words if it is malformed. */
-    static ContinueToken decode(String text) {
+    public static ContinueToken decode(String text) {
         JsonNode token;
         try {
             byte[] json = Base64.getUrlDecoder().decode(text);

@@ -45,6 +45,13 @@ public final class StoredObject {
         this.json = json;
     }
 
+    /**
+     * @param json has no resourceVersion yet
+     */
+    public static StoredObject withRevision(String key, long revision, byte[] json) {
+        return new StoredObject(key, revision, StoredJson.withRevision(json, revision));
+    }
+
     /** False if the object was certainly read from another value than this one. */
     boolean mayBeFrom(byte[] value) {
         return RecentValues.fingerprint(value) == fingerprint;

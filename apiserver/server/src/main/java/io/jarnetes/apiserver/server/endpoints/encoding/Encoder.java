@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.server.endpoints.encoding.Accepted.Form;
 import io.jarnetes.apiserver.server.endpoints.encoding.TablePrinter.IncludeObject;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.printers.RowText;
+import io.jarnetes.apiserver.server.storage.LazyItems;
 import io.jarnetes.apiserver.server.storage.ListForms;
 import io.jarnetes.apiserver.server.storage.Listing;
 import io.jarnetes.apiserver.server.storage.StoredObject;
@@ -119,21 +120,31 @@ public final class Encoder {
 
     /** About how much memory {@link #list} takes until its result is sent. */
     public long memoryFor(Listing listing) {
+        if (listing.items() instanceof LazyItems) {
+            return StreamedList.MEMORY_BYTES;
+        }
         boolean printed = accepted.form() == Form.TABLE && keptRows() != null;
         return ListMemory.estimate(
                 listing.items(), printed ? Form.OBJECT : accepted.form(), accepted.mediaType());
     }
 
     public Body list(Listing listing) {
+        if (listing.items() instanceof LazyItems && accepted.mediaType() == MediaType.JSON) {
+            return look(new StreamedList(listing, part -> inMemory(part).whole()));
+        }
+        if (accepted.form() == Form.OBJECT && accepted.mediaType() != MediaType.JSON) {
+            return accepted.mediaType() == MediaType.YAML
+                    ? yamlList(listing)
+                    : protobufList(listing);
+        }
+        return look(inMemory(listing));
+    }
+
+    private Pieces inMemory(Listing listing) {
         return switch (accepted.form()) {
-            case OBJECT ->
-                    switch (accepted.mediaType()) {
-                        case JSON -> look(jsonList(listing));
-                        case YAML -> yamlList(listing);
-                        case PROTOBUF -> protobufList(listing);
-                    };
-            case TABLE -> look(tableList(listing));
-            case PARTIAL, PARTIAL_LIST -> look(Pieces.of(plain(partialList(listing))));
+            case OBJECT -> jsonList(listing);
+            case TABLE -> tableList(listing);
+            case PARTIAL, PARTIAL_LIST -> Pieces.of(plain(partialList(listing)));
         };
     }
 
@@ -226,7 +237,7 @@ public final class Encoder {
     }
 
     /** Indents a list if the client asked for that; a list already ends with a line feed. */
-    private Body look(Pieces body) {
+    private Body look(Body body) {
         return accepted.pretty() ? body.indented() : body;
     }
 
@@ -274,14 +285,23 @@ public final class Encoder {
         return sorted;
     }
 
-    private Pieces protobufList(Listing listing) {
+    private Body protobufList(Listing listing) {
+        ObjectNode list =
+                head(definition.listKind(), definition.groupVersion().toString(), listing);
+        if (listing.items() instanceof LazyItems items) {
+            // The size comes first, so each item is encoded twice.
+            long size = items.stream().mapToLong(each -> versions.protobufItem(each).length).sum();
+            return out -> {
+                out.accept(codec.protobufListHead(list, size));
+                items.forEach(each -> out.accept(versions.protobufItem(each)));
+                out.accept(codec.protobufListEnd());
+            };
+        }
         ListForms.Kind<byte[]> item =
                 new ListForms.Kind<>(
                         "item:" + versionName(), versions::protobufItem, each -> each.length);
         Pieces items = new Pieces();
         listing.items().forEach(each -> items.add(forms.of(each, item)));
-        ObjectNode list =
-                head(definition.listKind(), definition.groupVersion().toString(), listing);
         Pieces out = Pieces.of(codec.protobufListHead(list, items.size()));
         out.addAll(items);
         out.add(codec.protobufListEnd());

@@ -12,7 +12,7 @@ import java.util.List;
  * Reads resourceVersion, resourceVersionMatch and the options that depend on them; errors are
  * upstream's.
  */
-final class ResourceVersions {
+public final class ResourceVersions {
 
     private static final String FORBIDDEN_WITH_CONTINUE =
             "resourceVersionMatch is forbidden when continue is provided";
@@ -46,7 +46,7 @@ final class ResourceVersions {
                 + GoStrconv.syntaxError("ParseUint", text);
     }
 
-    static Lister.Query query(ListOptions options) {
+    public static Lister.Query query(ListOptions options) {
         FieldErrors errors = new FieldErrors();
         String match = options.resourceVersionMatch();
         String version = options.resourceVersion();
@@ -97,7 +97,7 @@ final class ResourceVersions {
     }
 
     /** The revision at which a watch starts; -1 if none was given. */
-    static long watchRevision(ListOptions options) {
+    public static long watchRevision(ListOptions options) {
         FieldErrors errors = new FieldErrors();
         String match = options.resourceVersionMatch();
         if (options.sendInitialEvents() == null) {

@@ -35,7 +35,7 @@ public final class ScaleStore implements Store {
     /** The paths of the two numbers in a workload, as field names from its root. */
     public record Replicas(List<String> wanted, List<String> present) {
 
-        private static final Replicas USUAL =
+        public static final Replicas USUAL =
                 new Replicas(List.of("spec", "replicas"), List.of("status", "replicas"));
 
         private static long at(ObjectNode object, List<String> path) {
@@ -81,11 +81,16 @@ public final class ScaleStore implements Store {
     @Override
     public StoredObject get(RequestContext context, String name, String resourceVersion) {
         StoredObject parent = store.get(context, name, resourceVersion);
-        ObjectNode object = parent.tree();
-        if (lacksReplicas(object)) {
+        if (isCustom() && lacksReplicas(parent.tree())) {
             throw ApiException.internalError(replicas.field() + " does not exist");
         }
-        byte[] json = MAPPER.writeValueAsBytes(scaleOf(object));
+        return show(parent, replicas, selector);
+    }
+
+    /** The Scale of a workload. */
+    public static StoredObject show(
+            StoredObject parent, Replicas replicas, Function<ObjectNode, String> selector) {
+        byte[] json = MAPPER.writeValueAsBytes(scaleOf(parent.tree(), replicas, selector));
         return new StoredObject(parent.key(), parent.revision(), json);
     }
 
@@ -175,6 +180,11 @@ public final class ScaleStore implements Store {
     }
 
     private ObjectNode scaleOf(ObjectNode parent) {
+        return scaleOf(parent, replicas, selector);
+    }
+
+    private static ObjectNode scaleOf(
+            ObjectNode parent, Replicas replicas, Function<ObjectNode, String> selector) {
         ObjectNode scale = Trees.object();
         scale.put("kind", "Scale");
         scale.put("apiVersion", "autoscaling/v1");

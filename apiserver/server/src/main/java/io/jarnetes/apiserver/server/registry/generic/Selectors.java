@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.registry.generic;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.ListOptions;
+import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
 import io.jarnetes.apiserver.server.registry.selectors.FieldSelector;
 import io.jarnetes.apiserver.server.storage.ResourceStorage;
 import io.jarnetes.apiserver.server.storage.Selection;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Converts the selectors of a request to what storage looks for. */
-final class Selectors {
+public final class Selectors {
 
     private static final String NODE = "spec.nodeName";
 
@@ -57,11 +58,14 @@ final class Selectors {
         FieldSelector own = fields.without("metadata.name").without("metadata.namespace");
         if (storage.converts() && !own.isEverything()) {
             // Each version of a custom resource has its own fields.
-            return new Selection(key, exact, filter(info, labels, FieldSelector.EVERYTHING))
-                    .afterConversion(fieldFilter(info, fields));
+            return new Selection(
+                            key,
+                            exact,
+                            filter(info.fieldLabels(), labels, FieldSelector.EVERYTHING))
+                    .afterConversion(fieldFilter(info.fieldLabels(), fields));
         }
         Selection.Field node = exact ? null : node(info, fields.exactly(NODE));
-        return new Selection(key, exact, filter(info, labels, fields), node);
+        return new Selection(key, exact, filter(info.fieldLabels(), labels, fields), node);
     }
 
     /**
@@ -76,18 +80,36 @@ final class Selectors {
                         object -> object.fields(extract).getOrDefault(NODE, ""), name);
     }
 
+    /**
+     * Both selectors as one test, for a store that reads every object.
+     *
+     * @throws ApiException 400 for a selector that can't be parsed
+     */
+    public static Predicate<StoredObject> filter(FieldLabels known, ListOptions options) {
+        try {
+            Predicate<StoredObject> filter =
+                    filter(
+                            known,
+                            LabelSelectorParser.parse(options.labelSelector()),
+                            known.check(FieldSelector.parse(options.fieldSelector())));
+            return filter == null ? _ -> true : filter;
+        } catch (SelectorException e) {
+            throw ApiException.badRequest(String.valueOf(e.getMessage()));
+        }
+    }
+
     private static @Nullable Predicate<StoredObject> filter(
-            ResourceInfo info, LabelSelector labels, FieldSelector fields) {
+            FieldLabels known, LabelSelector labels, FieldSelector fields) {
         if (labels.isEverything() && fields.isEverything()) {
             return null;
         }
-        Predicate<StoredObject> byFields = fieldFilter(info, fields);
+        Predicate<StoredObject> byFields = fieldFilter(known, fields);
         return object ->
                 (labels.isEverything() || labels.matches(object.labels())) && byFields.test(object);
     }
 
-    private static Predicate<StoredObject> fieldFilter(ResourceInfo info, FieldSelector fields) {
-        Function<ObjectNode, Map<String, String>> extract = info.fieldLabels()::values;
+    private static Predicate<StoredObject> fieldFilter(FieldLabels known, FieldSelector fields) {
+        Function<ObjectNode, Map<String, String>> extract = known::values;
         return object -> fields.isEverything() || fields.matches(object.fields(extract));
     }
 }

@@ -7,7 +7,6 @@ import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.server.registry.Environment;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RegistryTable;
-import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.definitions.SchemaCheck;
 import io.jarnetes.apiserver.server.registry.devices.AdminAccess;
@@ -31,6 +30,8 @@ import io.jarnetes.kubemodel.LabelSelector;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A store for every built-in resource and subresource that is stored. */
 public final class BuiltInRegistry {
@@ -184,7 +185,7 @@ public final class BuiltInRegistry {
             registry.register(name, "status", StatusStores.of(name, store, environment::now));
         }
         if (definition.subresource("scale").isPresent()) {
-            registry.register(name, "scale", scale(name, store));
+            registry.register(name, "scale", new ScaleStore(store, BuiltInRegistry::podSelector));
         }
         switch (name.toString()) {
             case "pods" -> {
@@ -224,16 +225,11 @@ public final class BuiltInRegistry {
         }
     }
 
-    private static Store scale(GroupResource name, GenericStore store) {
-        return name.resource().equals("replicationcontrollers")
-                ? new ScaleStore(
-                        store,
-                        object ->
-                                LabelSelector.ofLabels(object.path("spec").path("selector"))
-                                        .toString())
-                : new ScaleStore(
-                        store,
-                        object ->
-                                LabelSelector.of(object.path("spec").path("selector")).toString());
+    /** The selector of a workload, as its Scale shows it. */
+    public static String podSelector(ObjectNode workload) {
+        JsonNode selector = workload.path("spec").path("selector");
+        return workload.path("kind").asString("").equals("ReplicationController")
+                ? LabelSelector.ofLabels(selector).toString()
+                : LabelSelector.of(selector).toString();
     }
 }

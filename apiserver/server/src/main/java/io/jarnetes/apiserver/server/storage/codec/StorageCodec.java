@@ -153,14 +153,18 @@ public final class StorageCodec {
 
     private byte[] decodeProtobuf(byte[] value) {
         try {
-            ObjectNode tree = codec.decode(value, MediaType.PROTOBUF, stored).object();
-            // The decoded tree is canonical, and stays so if it isn't converted.
-            return !defaulted && GroupVersionKind.of(tree).equals(hub)
-                    ? withoutNewline(codec.encodeCanonical(tree, MediaType.JSON))
-                    : hubJson(converter.convert(tree, hub));
+            return toJson(codec.decode(value, MediaType.PROTOBUF, stored).object());
         } catch (DecodeException e) {
             throw corrupt("it is not valid protobuf of kind " + hub.kind());
         }
+    }
+
+    /** Like {@link #decodeToJson}, for a canonical tree in any version of the kind. */
+    public byte[] toJson(ObjectNode tree) {
+        // The tree stays canonical if it isn't converted.
+        return !defaulted && GroupVersionKind.of(tree).equals(hub)
+                ? withoutNewline(codec.encodeCanonical(tree, MediaType.JSON))
+                : hubJson(converter.convert(tree, hub));
     }
 
     private byte[] hubJson(ObjectNode tree) {

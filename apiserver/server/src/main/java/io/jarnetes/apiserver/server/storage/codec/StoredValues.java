@@ -2,18 +2,17 @@ package io.jarnetes.apiserver.server.storage.codec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.DecodeException;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.RawTree;
-import io.jarnetes.apiserver.schema.codec.TreeCodec;
+import io.jarnetes.apiserver.schema.codec.StoredDecoder;
 import io.jarnetes.apiserver.server.storage.encryption.EncryptionConfig;
 import io.jarnetes.apiserver.server.storage.encryption.ProviderChain;
-import io.jarnetes.apiserver.server.storage.encryption.Transformer;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
+import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +24,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads the values of API servers in etcd, for tools that work without a server. It reads every
- * resource in its stored version, also those that upstream's API servers have written.
+ * resource in its stored version, also those that upstream's API servers have written. Versions
+ * that Kubernetes has removed are read as their successors.
  */
 public final class StoredValues {
 
@@ -37,12 +37,10 @@ public final class StoredValues {
      */
     private static final int LONGEST_PREFIX = 512;
 
-    private static final GroupVersionKind NAMED_INSIDE = new GroupVersionKind("", "", "");
+    private final StoredDecoder decoder = new StoredDecoder(Schema.builtIn());
+    private final ProviderChain transformer;
 
-    private final TreeCodec codec = TreeCodec.of(Schema.builtIn());
-    private final Transformer transformer;
-
-    private StoredValues(Transformer transformer) {
+    private StoredValues(ProviderChain transformer) {
         this.transformer = transformer;
     }
 
@@ -51,7 +49,8 @@ public final class StoredValues {
      *
      * @param provider {@code aescbc}, {@code kms} and so on; empty for unencrypted values
      * @param keyName of the provider's key
-     * @param format {@code JSON}, {@code protobuf} or {@code text}; empty for encrypted values
+     * @param format {@code JSON}, {@code protobuf}, {@code CBOR} or {@code text}; empty for
+     *     encrypted values
      */
     public record Encoding(String provider, String keyName, String format) {
 
@@ -101,7 +100,47 @@ public final class StoredValues {
         if (StorageCodec.isProtobuf(value)) {
             return new Encoding("", "", "protobuf");
         }
+        if (StoredDecoder.isCbor(value)) {
+            return new Encoding("", "", "CBOR");
+        }
         return new Encoding("", "", start.startsWith("{") ? "JSON" : "text");
+    }
+
+    /**
+     * The plain form of a stored object.
+     *
+     * @throws StorageException CORRUPT, with a clause that says whether the key is missing or wrong
+     */
+    public byte[] decrypt(String key, byte[] value) {
+        Encoding encoding = encoding(value);
+        if (!encoding.encrypted()) {
+            return value;
+        }
+        String name = GoQuote.of(encoding.keyName());
+        if (encoding.provider().equals("kms")) {
+            throw corrupt("encrypted by the KMS plugin " + name + ", which is never called");
+        }
+        String how = "encrypted with the %s key %s".formatted(encoding.provider(), name);
+        try {
+            byte[] plain = transformer.fromStorage(value, key).bytes();
+            // AES-CBC has no checksum, so a wrong key sometimes yields noise instead of an error.
+            if (!encoding(plain).format().equals("text")) {
+                return plain;
+            }
+        } catch (StorageException e) {
+            if (!transformer.hasKeyFor(value)) {
+                throw corrupt(
+                        how
+                                + ", which is missing; name its file with --encryption-provider-config");
+            }
+        }
+        throw corrupt(
+                how
+                        + ", and the key of that name in the encryption configuration is the wrong key");
+    }
+
+    private static StorageException corrupt(String why) {
+        return new StorageException(StorageException.Kind.CORRUPT, why);
     }
 
     /**
@@ -111,9 +150,8 @@ public final class StoredValues {
     public Content read(String key, byte[] value) {
         byte[] plain = transformer.fromStorage(value, key).bytes();
         try {
-            if (StorageCodec.isProtobuf(plain)) {
-                ObjectNode object = codec.decode(plain, MediaType.PROTOBUF, NAMED_INSIDE).object();
-                return new Content("protobuf", object, plain);
+            if (StorageCodec.isProtobuf(plain) || StoredDecoder.isCbor(plain)) {
+                return new Content(encoding(plain).format(), decoder.decode(plain).object(), plain);
             }
         } catch (DecodeException e) {
             throw new StorageException(

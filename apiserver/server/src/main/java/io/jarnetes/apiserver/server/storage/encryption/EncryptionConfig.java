@@ -48,7 +48,7 @@ public final class EncryptionConfig {
      *
      * @throws IllegalArgumentException as {@link #parse}
      */
-    public static Transformer anyKey(String file, String yaml, SecureRandom random) {
+    public static ProviderChain anyKey(String file, String yaml, SecureRandom random) {
         List<PrefixedCipher> ciphers = new ArrayList<>();
         for (EncryptionFile.Entry entry : entries(file, yaml)) {
             entry.providers().stream()

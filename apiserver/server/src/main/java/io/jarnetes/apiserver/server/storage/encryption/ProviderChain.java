@@ -48,6 +48,11 @@ public final class ProviderChain implements Transformer {
                         : "no matching prefix found");
     }
 
+    /** Whether a key has the provider and the name that an encrypted value begins with. */
+    public boolean hasKeyFor(byte[] stored) {
+        return ciphers.stream().anyMatch(each -> each.prefix().length > 0 && each.made(stored));
+    }
+
     @Override
     public byte[] toStorage(byte[] plain, String key) {
         return ciphers.getFirst().encrypt(plain, key);

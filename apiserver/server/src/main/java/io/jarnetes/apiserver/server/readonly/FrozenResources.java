@@ -1,0 +1,219 @@
+package io.jarnetes.apiserver.server.readonly;
+
+import io.jarnetes.apiserver.schema.GroupResource;
+import io.jarnetes.apiserver.schema.GroupVersion;
+import io.jarnetes.apiserver.schema.GroupVersionKind;
+import io.jarnetes.apiserver.schema.ResourceDefinition;
+import io.jarnetes.apiserver.schema.ResourceTable;
+import io.jarnetes.apiserver.schema.Schema;
+import io.jarnetes.apiserver.schema.codec.DecodeException;
+import io.jarnetes.apiserver.schema.codec.Decoded;
+import io.jarnetes.apiserver.schema.codec.MediaType;
+import io.jarnetes.apiserver.schema.codec.StoredDecoder;
+import io.jarnetes.apiserver.schema.codec.TreeCodec;
+import io.jarnetes.apiserver.schema.defaults.Defaulting;
+import io.jarnetes.apiserver.schema.defaults.Defaults;
+import io.jarnetes.apiserver.server.customresources.FrozenDefinitions;
+import io.jarnetes.apiserver.server.readonly.FrozenKeys.Entry;
+import io.jarnetes.apiserver.server.readonly.FrozenStore.Shown;
+import io.jarnetes.apiserver.server.registry.ListOptions;
+import io.jarnetes.apiserver.server.registry.Registry;
+import io.jarnetes.apiserver.server.registry.RegistryTable;
+import io.jarnetes.apiserver.server.registry.RequestContext;
+import io.jarnetes.apiserver.server.registry.ServedResources;
+import io.jarnetes.apiserver.server.registry.Store;
+import io.jarnetes.apiserver.server.registry.conversion.BuiltInConverter;
+import io.jarnetes.apiserver.server.registry.generic.ScaleStore;
+import io.jarnetes.apiserver.server.registry.kinds.BuiltInRegistry;
+import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
+import io.jarnetes.apiserver.server.storage.StoredObject;
+import io.jarnetes.apiserver.server.storage.codec.StorageCodec;
+import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The resources of a frozen etcd, built-in and custom, with their stores. */
+final class FrozenResources implements ServedResources, ServedResources.Snapshot {
+    private static final String DEFINITION = "CustomResourceDefinition";
+
+    final Schema schema = Schema.builtIn();
+    final TreeCodec codec = TreeCodec.of(schema);
+    final BuiltInConverter converter = new BuiltInConverter(codec);
+    final Registry registry = new RegistryTable();
+    final ResourceTable builtIn;
+    final FrozenDefinitions customs;
+
+    private final StoredDecoder decoder = new StoredDecoder(schema);
+    private final Defaulting defaults = new Defaults(schema, InstantSource.system());
+    private final FrozenKeys keys;
+    private final StoredValues values;
+    private final BiConsumer<Problems, Boolean> found;
+
+    /**
+     * @param found see {@link FrozenStore}
+     */
+    FrozenResources(FrozenKeys keys, StoredValues values, BiConsumer<Problems, Boolean> found) {
+        this.keys = keys;
+        this.values = values;
+        this.found = found;
+        builtIn = builtIn();
+        builtIn.all().stream().filter(each -> each.allows("list")).forEach(this::register);
+        Store definitions = registry.store("apiextensions.k8s.io", "customresourcedefinitions");
+        Problems problems = new Problems();
+        customs =
+                new FrozenDefinitions(
+                        builtIn,
+                        schema,
+                        codec,
+                        definitions.list(RequestContext.internal(""), ListOptions.ALL).items(),
+                        (crd, _) ->
+                                problems.leftOut(
+                                        "custom resources", crd.key(), "the CRD is invalid"));
+        found.accept(problems, false);
+    }
+
+    /** The usual versions, and those that are off by default but have objects here. */
+    private ResourceTable builtIn() {
+        ResourceTable known = ResourceTable.known();
+        Set<String> usual =
+                known.all().stream()
+                        .filter(ResourceDefinition::served)
+                        .map(ResourceDefinition::storagePrefix)
+                        .collect(Collectors.toSet());
+        Set<GroupVersion> versions =
+                known.all().stream()
+                        .filter(each ->
+                                each.served()
+                                        || !usual.contains(each.storagePrefix()) && hasKeys(each))
+                        .map(ResourceDefinition::groupVersion)
+                        .collect(Collectors.toSet());
+        return known.only(versions::contains);
+    }
+
+    private boolean hasKeys(ResourceDefinition resource) {
+        boolean[] any = {false};
+        keys.entries(prefix(resource), "", _ -> !(any[0] = true));
+        return any[0];
+    }
+
+    /** A resource that is computed, as componentstatuses is, gets a place without keys. */
+    String prefix(ResourceDefinition resource) {
+        return keys.prefix()
+                + (resource.isStored() ? resource.storagePrefix() : resource.plural())
+                + "/";
+    }
+
+    private void register(ResourceDefinition resource) {
+        Store store = store(resource);
+        if (registry.find(store.resource(), "").isEmpty()) {
+            registry.register(store.resource(), "", store);
+            for (var subresource : resource.subresources()) {
+                store(resource, subresource.name())
+                        .ifPresent(sub ->
+                                registry.register(store.resource(), subresource.name(), sub));
+            }
+        }
+    }
+
+    FrozenStore store(ResourceDefinition resource) {
+        GroupResource name = new GroupResource(resource.group(), resource.plural());
+        GroupVersionKind hub = BuiltInRegistry.hubOf(builtIn, resource);
+        return new FrozenStore(
+                name,
+                keys,
+                prefix(resource),
+                entry -> decode(resource, hub, entry),
+                resource.custom() ? customs.fieldLabels(resource) : FieldLabels.of(name.toString()),
+                found);
+    }
+
+    /** All subresources that can be read show the object itself, except for its Scale. */
+    @Override
+    public Optional<Store> store(ResourceDefinition resource, String subresource) {
+        Store store = store(resource);
+        if (!subresource.equals("scale")) {
+            return Optional.of(store);
+        }
+        return Optional.of(
+                new View(
+                        store,
+                        object ->
+                                resource.custom()
+                                        ? customs.scale(resource, object)
+                                        : ScaleStore.show(
+                                                object,
+                                                ScaleStore.Replicas.USUAL,
+                                                BuiltInRegistry::podSelector)));
+    }
+
+    private record View(Store store, UnaryOperator<StoredObject> show) implements Store {
+        @Override
+        public GroupResource resource() {
+            return store.resource();
+        }
+
+        @Override
+        public StoredObject get(RequestContext context, String name, String resourceVersion) {
+            return show.apply(store.get(context, name, resourceVersion));
+        }
+    }
+
+    private Shown decode(ResourceDefinition resource, GroupVersionKind hub, Entry entry) {
+        byte[] plain = values.decrypt(entry.key(), entry.value());
+        try {
+            StorageCodec storage =
+                    new StorageCodec(
+                            codec, defaults, hub, resource.stored(), converter, MediaType.JSON);
+            if (!resource.custom()
+                    && hub.kind().equals(DEFINITION)
+                    && !StoredDecoder.isCbor(plain)) {
+                return shown(entry, storage.decodeToJson(plain), true);
+            }
+            Decoded decoded = decoder.decode(plain);
+            ObjectNode object = decoded.object();
+            GroupVersionKind kind = GroupVersionKind.of(object);
+            boolean readable =
+                    resource.custom()
+                            || hub.kind().equals(DEFINITION)
+                            || schema.type(kind).isPresent();
+            if (!kind.kind().equals(hub.kind()) || !readable) {
+                throw new DecodeException("it is a " + kind);
+            }
+            object.withObjectProperty("metadata").remove("resourceVersion");
+            return resource.custom()
+                    ? shown(entry, storage.json(customs.show(resource, object)), true)
+                    : shown(entry, storage.toJson(object), decoded.strictErrors().isEmpty());
+        } catch (DecodeException | RuntimeException e) {
+            // People can write anything into etcd, and a decoder's message may quote a Secret.
+            throw new StorageException(
+                    StorageException.Kind.CORRUPT,
+                    "can't be decoded, because the value is damaged or of an unknown kind or version",
+                    e);
+        }
+    }
+
+    private static Shown shown(Entry entry, byte[] json, boolean complete) {
+        return new Shown(StoredObject.withRevision(entry.key(), entry.revision(), json), complete);
+    }
+
+    @Override
+    public ResourceTable all() {
+        return customs.table();
+    }
+
+    @Override
+    public ResourceTable table() {
+        return all();
+    }
+
+    @Override
+    public Snapshot snapshot(GroupVersion version, String resource) {
+        return this;
+    }
+}
