@@ -16,6 +16,7 @@ import io.jarnetes.launcher.docker.LoadCommand;
 import io.jarnetes.launcher.faults.MemberCommand;
 import io.jarnetes.launcher.install.LaunchersCommand;
 import io.jarnetes.launcher.registry.ConsoleCommand;
+import io.jarnetes.launcher.registry.OpenCommand;
 import io.jarnetes.launcher.registry.RegistryCommand;
 import io.jarnetes.launcher.restore.SnapshotCommand;
 import io.jarnetes.launcher.workers.WorkerSupport;
@@ -39,6 +40,7 @@ final class Programs {
         commands.put("member", MemberCommand::new);
         commands.put("snapshot", SnapshotCommand::new);
         commands.put("load", LoadCommand::new);
+        commands.put("open", OpenCommand::new);
         commands.put("registry", RegistryCommand::new);
         commands.put("console", ConsoleCommand::new);
         commands.put("pki", PkiCommand::new);

@@ -14,6 +14,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * data directory, or of a stopped cluster of {@code up}.
  */
 public final class Backup implements AutoCloseable {
+    private final Path source;
     private final TemporaryFolder folder;
     private final BackupFile file;
     private final @Nullable LogReplay log;
@@ -28,11 +32,13 @@ public final class Backup implements AutoCloseable {
     private final @Nullable Path encryption;
 
     private Backup(
+            Path source,
             TemporaryFolder folder,
             BackupFile file,
             @Nullable LogReplay log,
             SnapshotReader store,
             @Nullable Path encryption) {
+        this.source = source;
         this.folder = folder;
         this.file = file;
         this.log = log;
@@ -61,17 +67,32 @@ public final class Backup implements AutoCloseable {
     private static Backup file(Path source, TemporaryFolder folder, Steps steps) {
         BackupFile file = unpacked(source, folder, steps);
         Path encryption = file.entry(BackupFile.ENCRYPTION);
-        file.checkHash();
-        return new Backup(folder, file, null, index(file, (_, _, _) -> {}, steps), encryption);
+        steps.begin("Reading " + source);
+        // Both read the whole file, so they run side by side.
+        CompletableFuture<SnapshotReader> store =
+                CompletableFuture.supplyAsync(
+                        () -> index(file, (_, _, _) -> {}),
+                        task -> Thread.ofPlatform().daemon().start(task));
+        try {
+            file.checkHash();
+            steps.begin("Reading the keys of " + source);
+            return new Backup(source, folder, file, null, store.join(), encryption);
+        } catch (CompletionException e) {
+            throw file.explain(Objects.requireNonNull(e.getCause()));
+        } catch (UserException e) {
+            store.thenAccept(SnapshotReader::close).exceptionally(_ -> null).join();
+            throw e;
+        }
     }
 
     private static Backup directory(Path source, TemporaryFolder folder, Steps steps) {
         StoppedMember member = StoppedMember.newest(source, db -> unpacked(db, folder, steps));
         return new Backup(
+                source,
                 folder,
                 member.file(),
                 member.log(),
-                index(member.file(), member.log()::applyTo, steps),
+                index(member.file(), member.log()::applyTo),
                 StoppedMember.encryption(source));
     }
 
@@ -81,14 +102,16 @@ public final class Backup implements AutoCloseable {
         return file;
     }
 
-    private static SnapshotReader index(
-            BackupFile file, SnapshotReader.Replay replay, Steps steps) {
-        steps.begin("Reading the keys");
+    private static SnapshotReader index(BackupFile file, SnapshotReader.Replay replay) {
         try {
             return SnapshotReader.open(file.database(), replay);
         } catch (RuntimeException e) {
             throw file.explain(e);
         }
+    }
+
+    public Path source() {
+        return source;
     }
 
     /** Closed with this backup. */

@@ -85,6 +85,7 @@ public final class BackupFile implements AutoCloseable {
             throw new UserException(source + " is not a regular file");
         }
         try (InputStream in = Files.newInputStream(source)) {
+            steps.expect(Files.size(source));
             kind = FileKind.of(in.readNBytes(FileKind.HEAD_BYTES));
             database =
                     switch (kind) {
@@ -95,6 +96,7 @@ public final class BackupFile implements AutoCloseable {
                                 throw new UserException(source + " " + kind.refusal);
                     };
             bytes = Files.size(database);
+            steps.expect(bytes);
         } catch (IOException e) {
             throw unreadable(e);
         }
@@ -130,7 +132,7 @@ public final class BackupFile implements AutoCloseable {
     }
 
     /** Says what a failure of etcd's storage means for this file. */
-    UserException explain(RuntimeException failure) {
+    UserException explain(Throwable failure) {
         return switch (failure) {
             case UserException e -> e;
             case FileLockedException _ ->
@@ -142,6 +144,9 @@ public final class BackupFile implements AutoCloseable {
             case CorruptFileException e when e.found().contains("without etcd's buckets") ->
                     new UserException(source + " is another program's bbolt file, not etcd's");
             case CorruptFileException e -> damaged(e.found());
+            case OutOfMemoryError _ ->
+                    new UserException(
+                            source + " has too many keys for this heap; raise it with -Xmx");
             case DiskException e -> new UserException(String.valueOf(e.getMessage()), e);
             default -> damaged(Sentence.of(failure));
         };

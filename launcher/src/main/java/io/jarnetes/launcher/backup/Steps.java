@@ -1,17 +1,20 @@
 package io.jarnetes.launcher.backup;
 
 import io.jarnetes.base.Invocation;
+import io.jarnetes.launcher.text.Terminal;
 import io.jarnetes.launcher.text.UserException;
 import java.time.Duration;
 
 /** Reports the progress of work on standard error, once it takes long enough for anyone to wait. */
 public final class Steps implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final long LARGE_BYTES = 4 << 20;
 
     private final Invocation invocation;
     private final Thread reporter;
     private volatile String step = "";
     private volatile long percent = -1;
+    private volatile boolean large;
 
     public Steps(Invocation invocation) {
         this(invocation, INTERVAL);
@@ -27,11 +30,18 @@ public final class Steps implements AutoCloseable {
             while (true) {
                 Thread.sleep(interval);
                 long known = percent;
-                invocation.err().println(step + (known < 0 ? " ..." : ": " + known + "%"));
+                if (large || Terminal.isInteractive(invocation)) {
+                    invocation.err().println(step + (known < 0 ? " ..." : ": " + known + "%"));
+                }
             }
         } catch (InterruptedException _) {
             // The work is done.
         }
+    }
+
+    /** Small work is slow only on a busy machine, and then only a terminal hears of it. */
+    public void expect(long bytes) {
+        large |= bytes > LARGE_BYTES;
     }
 
     /**

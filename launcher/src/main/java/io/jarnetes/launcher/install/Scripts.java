@@ -23,6 +23,7 @@ final class Scripts {
                     new Choice("-*", "server_flags"),
                     new Choice("up", "server_flags"),
                     new Choice("node", "server_flags"),
+                    new Choice("open", "server_flags"),
                     new Choice("kube-*", "server_flags"),
                     new Choice("kube-apiserver", "apiserver_flags"),
                     new Choice("etcd", "etcd_flags"),

@@ -99,8 +99,7 @@ public final class ConsoleCommand extends OwnCommand {
     /**
      * @param etcd null for a snapshot file
      */
-    private static List<Feature> features(
-            Source store, @Nullable ClientConfig etcd, ConsoleConfig config) {
+    static List<Feature> features(Source store, @Nullable ClientConfig etcd, ConsoleConfig config) {
         return List.of(
                 new ClusterViews(etcd, store.values(), null, config),
                 new StoreViews(store, config, Requests.NONE));

@@ -116,8 +116,26 @@ final class RegistrySource {
         }
     }
 
+    /** Whether a flag names a cluster. */
+    boolean isNamed() {
+        return endpoints.changed() || dataDir.changed();
+    }
+
+    /** What {@code --data-dir} names, if no cluster runs there. */
+    @Nullable Path stoppedDirectory() {
+        boolean stopped =
+                dataDir.changed()
+                        && !endpoints.changed()
+                        && !DirectoryLock.isHeld(OwnFlags.directory(dataDir));
+        return stopped ? Path.of(dataDir.get()) : null;
+    }
+
     /** For a command that reads only backups. */
     void refuseEtcdFlags() {
+        refuseEtcdFlags("--snapshot");
+    }
+
+    void refuseEtcdFlags(String other) {
         for (Flag<?> flag :
                 List.of(
                         endpoints,
@@ -132,7 +150,8 @@ final class RegistrySource {
                 throw new UserException(
                         "--"
                                 + flag.name()
-                                + " is for a running etcd, and can't be used with --snapshot");
+                                + " is for a running etcd, and can't be used with "
+                                + other);
             }
         }
     }
@@ -143,7 +162,8 @@ final class RegistrySource {
      */
     StoredValues valuesOf(Backup backup, Map<String, String> env) {
         Path keys = Remembered.read(OwnFlags.directory(dataDir)).encryptionConfig();
-        if (!dataDir.changed() && backup.encryption() != null) {
+        if (backup.source().equals(stoppedDirectory())
+                || !dataDir.changed() && backup.encryption() != null) {
             keys = backup.encryption();
         } else if (!dataDir.changed() && !Files.isReadable(keys)) {
             keys = beside(value(authorities, env), env.getOrDefault("KUBECONFIG", ""));

@@ -5,6 +5,7 @@ import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
 import io.jarnetes.etcd.extras.EtcdctlV2;
 import io.jarnetes.launcher.Launcher;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,18 +53,31 @@ final class EtcdctlRehearsal {
      * @param certificates the folder with the certificates for clients of etcd; empty without TLS
      */
     static void play(String endpoint, String certificates, PrintStream out, PrintStream err) {
-        Map<String, String> env = new HashMap<>(Map.of("ETCDCTL_ENDPOINTS", endpoint));
-        if (!certificates.isEmpty()) {
-            env.put("ETCDCTL_CACERT", certificates + "/ca.crt");
-            env.put("ETCDCTL_CERT", certificates + "/healthcheck-client.crt");
-            env.put("ETCDCTL_KEY", certificates + "/healthcheck-client.key");
-        }
+        Map<String, String> env = variables(endpoint, certificates);
         for (int i = 0; i < ROUNDS; i++) {
             COMMANDS.forEach(command -> run(command, env, out, err));
             if (!certificates.isEmpty()) {
                 LARGE_COMMANDS.forEach(command -> run(command, env, out, err));
             }
         }
+    }
+
+    static void saveSnapshot(String endpoint, String certificates, Path file, PrintStream out) {
+        run(
+                List.of("snapshot", "save", file.toString()),
+                variables(endpoint, certificates),
+                out,
+                out);
+    }
+
+    private static Map<String, String> variables(String endpoint, String certificates) {
+        Map<String, String> env = new HashMap<>(Map.of("ETCDCTL_ENDPOINTS", endpoint));
+        if (!certificates.isEmpty()) {
+            env.put("ETCDCTL_CACERT", certificates + "/ca.crt");
+            env.put("ETCDCTL_CERT", certificates + "/healthcheck-client.crt");
+            env.put("ETCDCTL_KEY", certificates + "/healthcheck-client.key");
+        }
+        return env;
     }
 
     private static void run(

@@ -30,10 +30,10 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The training run for the start-up cache of {@code up} and the kube programs. It also runs
- * etcdctl, because the container image has room for only one cache, which all programs use there.
- * Its argument is a new data directory. With a second argument it ends by itself when it is done,
- * or earlier if its standard input ends.
+ * The training run for the start-up cache of {@code up} and the kube programs. It also runs {@code
+ * open}, which uses this cache, and etcdctl, because the container image has room for only one
+ * cache, which all programs use there. Its argument is a new data directory. With a second argument
+ * it ends by itself when it is done, or earlier if its standard input ends.
  */
 final class UpRehearsal {
 
@@ -98,6 +98,9 @@ final class UpRehearsal {
                 PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
                 String certificates = dir.resolve("pki/etcd").toString();
                 EtcdctlRehearsal.play(endpoint.group(), certificates, nowhere, nowhere);
+                Path snapshot = dir.resolve("rehearsal.db");
+                EtcdctlRehearsal.saveSnapshot(endpoint.group(), certificates, snapshot, nowhere);
+                OpenRehearsal.play(snapshot, dir);
             }
             System.out.println("rehearsed");
         } catch (IOException | RuntimeException e) {

@@ -84,6 +84,11 @@ final class Libc {
         call("setsid", 0, 0, 0).orThrow("setsid");
     }
 
+    /** Does nothing if the process has ended. */
+    static void kill(long pid, int signal) {
+        call("kill", pid, signal, 0);
+    }
+
     static void truncate(int descriptor, long size) throws IOException {
         call("ftruncate", descriptor, size, 0).orThrow("ftruncate");
     }

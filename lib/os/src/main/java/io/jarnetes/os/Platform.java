@@ -96,6 +96,9 @@ public sealed interface Platform permits Unix, Windows {
      */
     boolean requestStop(ProcessHandle process, Path folder);
 
+    /** Passes on a signal that this process has received, unless the other one gets it anyway. */
+    void signal(ProcessHandle process, int number);
+
     /** Calls {@code stop} when another process requests it, unless that arrives as a signal. */
     void listenForStop(Path folder, Runnable stop);
 }

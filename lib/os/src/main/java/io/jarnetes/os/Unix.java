@@ -123,6 +123,11 @@ abstract sealed class Unix implements Platform permits Linux, MacOs {
         return process.destroy();
     }
 
+    @Override
+    public void signal(ProcessHandle process, int number) {
+        Libc.kill(process.pid(), number);
+    }
+
     /** The request is a SIGTERM. */
     @Override
     public void listenForStop(Path folder, Runnable stop) {}

@@ -198,6 +198,10 @@ final class Windows implements Platform {
         }
     }
 
+    /** A console sends Ctrl-C, and its own end, to all of its processes. */
+    @Override
+    public void signal(ProcessHandle process, int number) {}
+
     @Override
     public void listenForStop(Path folder, Runnable stop) {
         var request = stopFile(ProcessHandle.current(), folder).toFile();

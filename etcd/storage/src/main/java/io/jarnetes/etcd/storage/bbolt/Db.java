@@ -29,7 +29,7 @@ public final class Db implements AutoCloseable {
     private Db(DiskFile file, Options options, Meta meta) {
         this.file = file;
         this.options = options;
-        this.pages = new Pages(file, meta.pageSize(), options.chunkBytes());
+        this.pages = new Pages(file, meta.pageSize(), options.chunkBytes(), options.readOnly());
         this.readers = new Readers(meta);
         // A read-only Db doesn't need the free pages, and finding them means reading the whole
         // file.

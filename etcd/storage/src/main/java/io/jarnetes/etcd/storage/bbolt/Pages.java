@@ -15,13 +15,28 @@ import java.util.Arrays;
 final class Pages {
     private static final long FREELIST_SPARE_PAGES = 64;
 
+    /** The system maps this much around each page that is touched. */
+    private static final int WINDOW_BYTES = 64 << 10;
+
+    private static final long MOST_RESIDENT_BYTES = 16 << 20;
+
     private final DiskFile file;
     private final int pageSize;
     private final long chunkBytes;
+    private final boolean frugal;
     private volatile MemorySegment[] chunks = {};
     private volatile long mappedBytes;
 
-    Pages(DiskFile file, int pageSize, long chunkBytes) {
+    // Estimates, which threads may overwrite for each other.
+    private long lastWindow;
+    private long residentBytes;
+
+    /**
+     * @param frugal whether pages that were read are given back, so that a tool can go through a
+     *     large file in little memory
+     */
+    Pages(DiskFile file, int pageSize, long chunkBytes, boolean frugal) {
+        this.frugal = frugal;
         this.file = file;
         this.pageSize = pageSize;
         this.chunkBytes = chunkBytes;
@@ -153,6 +168,9 @@ final class Pages {
             throw corrupt(mappedBytes, "the file ends before byte " + (offset + size));
         }
         MemorySegment[] now = chunks;
+        if (frugal) {
+            touch(offset, size, now);
+        }
         int first = (int) (offset / chunkBytes);
         long within = offset - first * chunkBytes;
         if (within + size <= chunkBytes) {
@@ -167,6 +185,19 @@ final class Pages {
             within = 0;
         }
         return whole;
+    }
+
+    /** Unloaded pages stay in the system's cache, and come back when they are read. */
+    private void touch(long offset, long size, MemorySegment[] mapped) {
+        long last = (offset + size - 1) / WINDOW_BYTES;
+        if (last != lastWindow) {
+            lastWindow = last;
+            residentBytes += Math.max(size, WINDOW_BYTES);
+        }
+        if (residentBytes > MOST_RESIDENT_BYTES) {
+            residentBytes = 0;
+            Arrays.stream(mapped).filter(MemorySegment::isMapped).forEach(MemorySegment::unload);
+        }
     }
 
     private CorruptFileException corrupt(long offset, String found) {

@@ -58,7 +58,7 @@ public record ChildExit(int status, String problem) {
     }
 
     /** Undoes what our launchers have changed in the caller's environment. */
-    private static void restore(Map<String, String> environment) {
+    public static void restore(Map<String, String> environment) {
         environment.remove("JARNETES_COMMAND");
         String locale = environment.remove(CALLERS_LOCALE);
         if (locale != null) {
