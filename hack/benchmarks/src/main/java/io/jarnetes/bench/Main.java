@@ -1,6 +1,7 @@
 package io.jarnetes.bench;
 
 import io.jarnetes.bench.apiserver.ApiserverBench;
+import io.jarnetes.bench.apiserver.BackupBench;
 import io.jarnetes.bench.apiserver.FirstCreations;
 import io.jarnetes.bench.controlplane.ChurnBench;
 import io.jarnetes.bench.controlplane.DefinitionsBench;
@@ -86,6 +87,8 @@ final class Main {
                 supervise(area, run);
             } else if (area.equals("definitions")) {
                 new DefinitionsBench(run).prepare();
+            } else if (area.equals("backup")) {
+                new BackupBench(run).prepare();
             } else if (area.equals("storage")) {
                 new LargeDb(run).prepare();
             }
@@ -138,6 +141,7 @@ final class Main {
             case "growth" -> new GrowthBench(run).run();
             case "churn" -> new ChurnBench(run).run();
             case "definitions" -> new DefinitionsBench(run).run();
+            case "backup" -> new BackupBench(run).run();
             case "streams" -> StreamsBench.run(run);
             case "testing" -> new JavaTestsBench(run).run();
             case "etcdctl" -> EtcdctlBench.run(run);

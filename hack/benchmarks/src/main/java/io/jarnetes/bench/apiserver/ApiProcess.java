@@ -73,6 +73,18 @@ final class ApiProcess implements ApiConnection.Source, AutoCloseable {
             int readySeconds,
             int port)
             throws IOException, InterruptedException {
+        return launch(contender, work, pki, etcdFlags, loops, port).await("/readyz", readySeconds);
+    }
+
+    /** Starts the server without waiting for it. */
+    static ApiProcess launch(
+            Contender contender,
+            Path work,
+            Path pki,
+            List<String> etcdFlags,
+            EventLoopGroup loops,
+            int port)
+            throws IOException {
         List<String> words = new ArrayList<>(contender.command());
         words.addAll(
                 List.of(
@@ -97,27 +109,30 @@ final class ApiProcess implements ApiConnection.Source, AutoCloseable {
                         .redirectErrorStream(true)
                         .redirectOutput(log.toFile())
                         .start();
-        ApiProcess made =
-                new ApiProcess(
-                        contender, process, log, port, loops, ApiConnection.administrator(pki));
+        return new ApiProcess(
+                contender, process, log, port, loops, ApiConnection.administrator(pki));
+    }
+
+    /** Waits until a path is served, and stops the server if that fails. */
+    ApiProcess await(String path, int seconds) throws IOException, InterruptedException {
         try {
-            made.awaitReady(readySeconds);
+            poll(path, seconds);
         } catch (IOException | RuntimeException | InterruptedException e) {
-            made.close();
+            close();
             throw e;
         }
-        return made;
+        return this;
     }
 
     String name() {
         return contender.name();
     }
 
-    private void awaitReady(int seconds) throws IOException, InterruptedException {
+    private void poll(String path, int seconds) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (true) {
             try (ApiConnection connection = connect()) {
-                if (get(connection, "/readyz", "*/*") == 200) {
+                if (get(connection, path, "*/*") == 200) {
                     return;
                 }
             } catch (IOException e) {

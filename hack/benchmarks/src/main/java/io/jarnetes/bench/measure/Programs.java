@@ -77,7 +77,8 @@ public record Programs(Path top, Path jar, Path peers, Path base, String baseNam
     public String upstream(String program) {
         Path path =
                 switch (program) {
-                    case "etcd", "etcdctl" -> peers.resolve("etcd-3.5.30/usr/bin/" + program);
+                    case "etcd", "etcdctl", "etcdutl" ->
+                            peers.resolve("etcd-3.5.30/usr/bin/" + program);
                     case "kubectl" -> peers.resolve("kubectl/usr/bin/kubectl");
                     case "kube-apiserver" -> apiserver;
                     default -> peers.resolve(KUBERNETES + program);

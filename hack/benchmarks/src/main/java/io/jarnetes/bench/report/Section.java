@@ -10,6 +10,8 @@ public enum Section {
     MANY_NAMESPACES("growth", "namespaces", "Growth: namespaces"),
     MANY_PODS("growth", "pods", "Growth: Pods"),
     DEFINITIONS("definitions", "", "Many CustomResourceDefinitions"),
+    SMALL_BACKUP("backup", "small", "Opening a backup of 100 MB"),
+    LARGE_BACKUP("backup", "large", "Opening a backup of 1 GB"),
     TESTING("testing", "", "Java tests"),
     ETCDCTL("etcdctl", "", "etcdctl"),
     REQUESTS("apiserver", "requests", "API server: requests"),
