@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Pem {
 
+    private static final byte INDEFINITE_LENGTH = (byte) 0x80;
+
     private Pem() {}
 
     /**
@@ -44,8 +46,10 @@ public final class Pem {
 
         /** The content as a certificate, whatever the label says; empty if it isn't one. */
         public Optional<X509Certificate> certificate() {
-            // The JDK would search other bytes for PEM, by rules of its own.
-            if (!new DerReader(der).isNext(DerReader.SEQUENCE)) {
+            // The JDK would search other bytes for PEM, by rules of its own. Some of its versions
+            // also
+            // overflow the stack on nested values of indefinite length, which DER doesn't allow.
+            if (der.length < 2 || der[0] != DerReader.SEQUENCE || der[1] == INDEFINITE_LENGTH) {
                 return Optional.empty();
             }
             try {
