@@ -15,8 +15,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** Prints a log that may still be growing and rotating, in whole lines, its backups first. */
 final class LogFile implements AutoCloseable {
@@ -38,7 +36,7 @@ final class LogFile implements AutoCloseable {
     /**
      * @param key tells the file from others, whatever its name is
      */
-    private record Part(InputStream in, @Nullable Object key) {}
+    private record Part(InputStream in, Object key) {}
 
     private LogFile(Path log, String prefix) {
         this.log = log;
@@ -86,26 +84,35 @@ final class LogFile implements AutoCloseable {
         List<Path> files = new ArrayList<>(backups);
         files.removeAll(knownBackups);
         files.add(log);
+        List<Path> before = knownBackups;
         knownBackups = backups;
         for (Path file : files) {
             try {
-                Object key = keyOf(file);
-                if (key == null || parts.stream().noneMatch(part -> key.equals(part.key))) {
+                Object key = keyOf(file, before);
+                if (parts.stream().noneMatch(part -> key.equals(part.key))) {
                     parts.add(new Part(new BufferedInputStream(Files.newInputStream(file)), key));
                 }
             } catch (NoSuchFileException e) {
                 // A rotation has just renamed or deleted it.
             }
+            before = List.of(file);
         }
     }
 
-    private static @Nullable Object keyOf(Path file) throws IOException {
-        return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+    /**
+     * Windows has no keys for files, so there a file is known by the backup before it.
+     *
+     * @param before ends with that backup, if there is one
+     */
+    private static Object keyOf(Path file, List<Path> before) throws IOException {
+        Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+        return key != null ? key : before.isEmpty() ? "first" : before.getLast();
     }
 
     private boolean wasRotated() throws IOException {
         try {
-            return parts.isEmpty() || !Objects.equals(keyOf(log), parts.getLast().key);
+            return parts.isEmpty()
+                    || !keyOf(log, RotatedFile.backupsOf(log)).equals(parts.getLast().key);
         } catch (NoSuchFileException e) {
             return false;
         }

@@ -188,6 +188,8 @@ public final class DataDirectory implements AutoCloseable {
             }
             if (!Files.exists(logs())) {
                 Files.deleteIfExists(dir.resolve(DirectoryLock.FILE));
+                // On Windows, the file stays in the directory until it is closed.
+                lock.close();
                 if (made) {
                     Files.deleteIfExists(dir);
                 }

@@ -71,6 +71,22 @@ class PlatformTest {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("platforms")
+    void readersShareALockThatStopsAWriter(Platform platform) throws IOException {
+        Path path = dir.resolve("db");
+        try (FileChannel a = open();
+                FileChannel b = open();
+                FileChannel c = open();
+                SystemFile first = platform.systemFile(path, a, false);
+                SystemFile second = platform.systemFile(path, b, false);
+                SystemFile writer = platform.systemFile(path, c, true)) {
+            assertThat(first.tryLock(LockKind.FLOCK_SHARED)).isTrue();
+            assertThat(second.tryLock(LockKind.FLOCK_SHARED)).isTrue();
+            assertThat(writer.tryLock(LockKind.FLOCK)).isFalse();
+        }
+    }
+
     @Test
     @EnabledOnOs({OS.LINUX, OS.MAC})
     void errorsOfSystemCallsAreWordedAsInGo() {

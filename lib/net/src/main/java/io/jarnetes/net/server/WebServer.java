@@ -76,8 +76,10 @@ public final class WebServer implements AutoCloseable {
                         .awaitUninterruptibly();
         if (!bound.isSuccess()) {
             close();
-            // Netty puts the name of the system call before the system's words.
-            String why = bound.cause().toString().replaceFirst(".*: ", "");
+            // Netty puts the name of the system call before the system's words, and Windows after
+            // them.
+            String why =
+                    bound.cause().toString().replaceFirst(": bind$", "").replaceFirst(".*: ", "");
             throw new IOException("bind: " + why.toLowerCase(Locale.ROOT), bound.cause());
         }
         port = ((InetSocketAddress) bound.channel().localAddress()).getPort();
