@@ -62,6 +62,7 @@
     <module>tests/smoke</module>
     <module>tests/simulation</module>
     <module>tests/workers</module>
+    <module>tests/platforms</module>
     <module>tests/etcd</module>
     <module>tests/kubernetes</module>
     <module>tests/packages</module>
@@ -228,6 +229,7 @@
       -Djunit.jupiter.execution.timeout.threaddump.enabled=true
       -Dslf4j.internal.verbosity=ERROR
       "-Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/tests/logging.properties"
+      "@${maven.multiModuleProjectDirectory}/tests/jvm.options"
     </test.jvm>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 

@@ -16,6 +16,11 @@ public record Bundle(Path folder) {
                 .map(folder -> new Bundle(Path.of(folder)));
     }
 
+    /** For tests that can't do without it. */
+    public static Bundle need() {
+        return find().orElseThrow(() -> new IllegalStateException("run this test with hack/test"));
+    }
+
     public Path jar() {
         return folder.resolve("jarnetes.jar");
     }

@@ -18,6 +18,9 @@ public final class Containers {
     public static final String IMAGE = "jarnetes";
     public static final String WORKER_IMAGE = "jarnetes-worker";
 
+    /** Plain Debian, on which the tests build the others. */
+    public static final String BASE_IMAGE = "jarnetes-debian";
+
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
     private Containers() {}

@@ -1,0 +1,8 @@
+// A file system with the rules of a Windows drive, for the tests: hack/lib/peers builds it.
+module jarnetes.io/hack/drive
+
+go 1.24
+
+require github.com/hanwen/go-fuse/v2 v2.12.1
+
+require golang.org/x/sys v0.28.0 // indirect

@@ -1,0 +1,104 @@
+package io.jarnetes.tests.platforms;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.jarnetes.tests.support.UpstreamPrograms;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.testcontainers.containers.GenericContainer;
+
+/** Windows' Java, under Wine. */
+@Tag("platforms")
+@SuppressWarnings("NullAway.Init") // set before all tests
+class WineTest {
+
+    private static final String WINE = "/usr/lib/wine/wine64";
+
+    /** The JVM would warn that Wine lacks processor groups. */
+    private static final String JAVA =
+            WINE
+                    + " /wine/java/bin/java.exe -XX:-PrintWarnings -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
+
+    private static final List<Path> CLASS_PATH =
+            Stream.of(System.getProperty("java.class.path").split(":"))
+                    .map(Path::of)
+                    .filter(Files::exists)
+                    .distinct()
+                    .toList();
+
+    private static Laptop laptop;
+
+    @BeforeAll
+    static void boot() {
+        laptop = new Laptop(JAVA + " -jar /bundle/jarnetes.jar", WineTest::addWine);
+        // Wine's own services start with the first program, and would keep its output open.
+        laptop.ok(WINE + " wineboot --init > /wine.log 2>&1 < /dev/null");
+    }
+
+    private static void addWine(GenericContainer<?> container) {
+        Path wine = UpstreamPrograms.path("wine");
+        Laptop.mount(container, wine, "/wine");
+        for (String folder : List.of("lib/wine", "share/wine", "lib/x86_64-linux-gnu/wine")) {
+            Laptop.mount(container, wine.resolve("usr/" + folder), "/usr/" + folder);
+        }
+        CLASS_PATH.forEach(entry -> Laptop.mount(container, entry, "/classes" + entry));
+        container
+                .withEnv("LD_LIBRARY_PATH", "/wine/usr/lib/x86_64-linux-gnu")
+                .withEnv("WINEPREFIX", "/windows")
+                // Without a display, these would only try to open windows.
+                .withEnv("WINEDLLOVERRIDES", "mscoree,mshtml,explorer.exe=")
+                .withEnv("WINEDEBUG", "-all");
+    }
+
+    @AfterAll
+    static void shutDown() {
+        if (laptop != null) {
+            laptop.close();
+        }
+    }
+
+    @Test
+    void aWorkshopRunsAndItsDataMovesToLinux() throws IOException {
+        Workshop workshop = new Workshop(laptop);
+        workshop.play();
+        laptop.serve("up", "/bundle/bin/jarnetes up --data-dir " + Workshop.DATA, "ready in ");
+        assertThat(workshop.ok("kubectl get deployment web")).contains("3/3");
+        laptop.kill("up");
+    }
+
+    @Test
+    void theLaunchersWorkInCmd() {
+        assertThat(
+                        laptop.ok(
+                                """
+                                jarnetes launchers 'my tools' > /dev/null
+                                WINEPATH='Z:\\lab\\my tools' %s cmd /c etcdctl version
+                                """
+                                        .formatted(WINE)))
+                .contains("etcdctl version: 3.");
+    }
+
+    @Test
+    void theLibraryForJavaTestsWorks() {
+        String classPath =
+                CLASS_PATH.stream()
+                        .map(entry -> "/classes" + entry)
+                        .collect(Collectors.joining(";"));
+        assertThat(
+                        laptop.ok(
+                                """
+                                echo '-cp "%s"' > arguments
+                                %s @arguments -Djarnetes.runtime=/bundle/jarnetes.jar %s
+                                """
+                                        .formatted(classPath, JAVA, LibraryUser.class.getName())))
+                .contains("Running, then 0 Pods");
+    }
+}
