@@ -15,6 +15,28 @@ permissions:
   contents: read
 
 jobs:
+  first-tier:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, macos-15, windows-2025]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - run: mvn --batch-mode --fail-at-end verify
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: first-tier-reports-${{ matrix.runner }}
+          path: '**/target/*-reports'
+
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 300

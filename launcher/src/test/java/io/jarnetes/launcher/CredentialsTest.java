@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,13 +92,15 @@ class CredentialsTest {
                 "new.example",
                 "2001:db8::1",
                 "127.0.0.1");
-        assertThat(changedSince(first)).containsExactly("etcd/server.crt", "kube-api-server.crt");
+        assertThat(changedSince(first))
+                .containsExactly(Path.of("etcd", "server.crt").toString(), "kube-api-server.crt");
         Map<String, String> second = files();
         prepare("NEW.example", "2001:DB8:0:0:0:0:0:1");
         assertThat(changedSince(second)).isEmpty();
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the quoting is that of sh")
     void thePrintedCommandsCreateOrAddTheNames() throws Exception {
         String[] flags = {
             "--print-commands", "--data-dir=" + dir, "--bind-address=192.0.2.7", "--san=lab.example"

@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How other commands find a control plane through its data directory. */
@@ -23,7 +25,7 @@ class DataDirectoryTest {
     private static final String STALE = "export KUBECONFIG=/of/the/dead/one\n";
 
     private Commands.Result env() throws Exception {
-        return Commands.run(new EnvCommand(), "--data-dir=" + dir);
+        return Commands.run(new EnvCommand(), "--shell=sh", "--data-dir=" + dir);
     }
 
     @Test
@@ -73,13 +75,14 @@ class DataDirectoryTest {
         Files.writeString(dir.resolve("jarnetes.properties"), "members=three\n");
         assertThatThrownBy(() -> Remembered.read(dir).members())
                 .hasMessage(
-                        dir
-                                + "/jarnetes.properties has members=three, which isn't a number:"
+                        dir.resolve("jarnetes.properties")
+                                + " has members=three, which isn't a number:"
                                 + " correct it there");
     }
 
     /** A file in the path stands for another user's directory, which root could read. */
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "links need a privilege")
     void anUnreadableDirectoryIsNotTreatedAsEmpty() throws IOException {
         Files.createSymbolicLink(dir.resolve("jarnetes.lock"), dir.resolve("jarnetes.lock"));
         assertThatThrownBy(() -> DirectoryLock.isHeld(dir))

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code up --print-commands} works at any time and leaves nothing behind. */
@@ -61,6 +63,7 @@ class PrintedCommandsTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the quoting is that of sh")
     void flagsForComponentsReplaceOursOrAddToThem() throws Exception {
         assertThat(
                         words(
@@ -120,6 +123,7 @@ class PrintedCommandsTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the quoting is that of sh")
     void printingCreatesNoFilesAndNeedsNoPorts() throws Exception {
         try (ServerSocket busy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             List<String> lines =

@@ -11,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** The output of {@code up}: which component it waits for, which are ready, and what to do next. */
 class StartLogTest {
@@ -68,6 +70,7 @@ class StartLogTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the paths are Unix's")
     void theNextStepsAreInTheUsersShell() {
         assertThat(ready("/a b", false, UserShell.POWERSHELL))
                 .contains(
@@ -80,6 +83,7 @@ class StartLogTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the paths are Unix's")
     void theNextStepsWorkFromAnyFolder() {
         assertThat(ready("/my data", false, UserShell.SH))
                 .contains(

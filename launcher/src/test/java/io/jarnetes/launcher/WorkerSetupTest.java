@@ -12,10 +12,10 @@ import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.JoinFiles;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.pki.Profiles;
+import io.jarnetes.tests.support.Permissions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -117,8 +117,7 @@ class WorkerSetupTest {
         assertThat(pki.lacksNames(Profiles.kubeApiServer(List.of()), List.of("192.0.2.7")))
                 .isFalse();
         for (String file : List.of("token", "bootstrap.kubeconfig", "kube-proxy.kubeconfig")) {
-            assertThat(Files.getPosixFilePermissions(join.dir().resolve(file)))
-                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+            assertThat(Permissions.isPrivate(join.dir().resolve(file))).as(file).isTrue();
         }
         Files.writeString(join.dir().resolve("token"), "worker.short");
         assertThatThrownBy(join::tokenSecret)

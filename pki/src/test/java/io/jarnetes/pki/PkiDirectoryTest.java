@@ -3,6 +3,7 @@ package io.jarnetes.pki;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.tests.support.Permissions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -132,11 +134,14 @@ class PkiDirectoryTest {
                     name.endsWith(".key")
                             || name.endsWith(".kubeconfig")
                             || name.equals("encryption-config.yaml");
-            assertThat(
-                            PosixFilePermissions.toString(
-                                    Files.getPosixFilePermissions(dir.resolve(name))))
-                    .as(name)
-                    .isEqualTo(secret ? "rw-------" : "rw-r--r--");
+            Path file = dir.resolve(name);
+            if (secret) {
+                assertThat(Permissions.isPrivate(file)).as(name).isTrue();
+            } else if (!OS.WINDOWS.isCurrentOs()) {
+                assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                        .as(name)
+                        .isEqualTo("rw-r--r--");
+            }
         }
     }
 

@@ -94,7 +94,7 @@ class LogsCommandTest {
         assertThatThrownBy(() -> logs("x.*"))
                 .hasMessage("no component \"x.*\"; there are etcd-1, etcd-2, kube-apiserver");
         assertThatThrownBy(() -> Commands.run(new LogsCommand(), "--data-dir=" + dir + "/none"))
-                .hasMessageStartingWith("no logs in " + dir + "/none/logs; ");
+                .hasMessageStartingWith("no logs in " + dir.resolve("none/logs") + "; ");
     }
 
     @Test

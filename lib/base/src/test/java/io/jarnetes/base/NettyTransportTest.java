@@ -14,6 +14,8 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -24,6 +26,7 @@ final class NettyTransportTest {
 
     @ParameterizedTest
     @MethodSource("transports")
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there is no SO_REUSEPORT")
     void listenersShareAPortOnlyIfTheyAskForIt(IoHandlerFactory transport) throws Exception {
         var loops = new MultiThreadIoEventLoopGroup(1, transport);
         try {

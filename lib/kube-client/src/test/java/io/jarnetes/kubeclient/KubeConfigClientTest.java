@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -92,6 +94,7 @@ class KubeConfigClientTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the plugin is a program of Unix")
     void aPluginMayIssueACertificate() throws Exception {
         String version = "client.authentication.k8s.io/v1beta1";
         ObjectNode status =
@@ -121,6 +124,7 @@ class KubeConfigClientTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the plugin is a program of Unix")
     void aFailingPluginFailsTheFuture() throws Exception {
         String user = "exec: {apiVersion: client.authentication.k8s.io/v1beta1, command: 'false'}";
         try (ApiClient client = ApiClient.connect(load(serve(ClientAuth.NONE), "", user), "test")) {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.server.webhook.LoopbackServer;
 import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.Permissions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -118,8 +118,7 @@ class AuditTest {
             }
         }
         assertThat(lines(log)).containsExactlyElementsOf(expected);
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(log)))
-                .isEqualTo("rw-------");
+        assertThat(Permissions.isPrivate(log)).isTrue();
     }
 
     @Test

@@ -12,6 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -132,6 +134,7 @@ class KubeConfigTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the plugin is a shell script")
     void aPluginRunsAgainAfterExpiryAndRefusal() throws IOException {
         Credentials credentials =
                 plugin("cd \"$DIR\"; echo \"$KUBERNETES_EXEC_INFO\" >info; cat out");
@@ -156,6 +159,7 @@ class KubeConfigTest {
         "echo apiVersion: v9, plugin returned version v9",
         "cat \"$DIR/out\", a token or cert/key pair"
     })
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the plugin is a shell script")
     void aFailingPluginFailsTheRequest(String script, String message) throws IOException {
         issue("");
         assertThatThrownBy(plugin(script)::headers).hasMessageContaining(message);

@@ -14,14 +14,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** {@code java -jar jarnetes.jar up}, with the jar's own etcdctl. Run {@code mvn package} first. */
-@EnabledOnOs(OS.LINUX)
 class BuiltJarTest {
 
     private static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments";
@@ -47,7 +45,9 @@ class BuiltJarTest {
             awaitReady(api, 2);
             assertThat(stored().at("/metadata/uid").asString()).isEqualTo(uid);
             up.kill();
-            assertThat(up.await(60)).as("the status after SIGKILL").isEqualTo(128 + 9);
+            assertThat(up.await(60))
+                    .as("the status after a kill")
+                    .isEqualTo(OS.WINDOWS.isCurrentOs() ? 1 : 128 + 9);
         }
         try (Jar up = up();
                 ApiClient api = administrator(up)) {
@@ -60,7 +60,9 @@ class BuiltJarTest {
                     ApiClient.Patch.MERGE,
                     JsonMapper.shared().readTree("{\"spec\": {\"replicas\": 3}}"));
             awaitReady(api, 3);
-            up.terminate();
+            try (Jar stop = Jar.startBuilt(dir, List.of("stop"))) {
+                assertThat(stop.await(120)).as(stop.output()).isZero();
+            }
             assertThat(up.await(120)).as(up.output()).isZero();
         }
     }

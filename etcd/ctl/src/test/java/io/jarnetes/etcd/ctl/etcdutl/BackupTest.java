@@ -14,11 +14,10 @@ import io.jarnetes.etcd.proto.etcdserverpb.MemberAddRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.MemberListRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.MemberListResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
+import io.jarnetes.tests.support.Permissions;
 import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -75,8 +74,7 @@ class BackupTest {
             old = hand.cluster().memberList(MEMBERS);
         }
         backup(withV3);
-        assertThat(Files.getPosixFilePermissions(copy.database()))
-                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(Permissions.isPrivate(copy.database())).isTrue();
         try (Server server = Server.start(program, copy, "--force-new-cluster");
                 Hand hand = server.hand()) {
             assertThat(hand.kv().range(ALL).getKvsList())

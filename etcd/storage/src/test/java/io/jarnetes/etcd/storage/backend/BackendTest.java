@@ -281,9 +281,9 @@ class BackendTest {
                     }
 
                     @Override
-                    public void rename(Path from, Path to) {
-                        super.rename(from, to);
+                    public boolean tryRename(Path from, Path to) {
                         failing.compareAndSet("after the rename", "directory");
+                        return super.tryRename(from, to);
                     }
 
                     @Override

@@ -43,6 +43,11 @@ public class ForwardingDisk implements Disk {
     }
 
     @Override
+    public boolean tryRename(Path from, Path to) {
+        return disk.tryRename(from, to);
+    }
+
+    @Override
     public boolean delete(Path path) {
         return disk.delete(path);
     }

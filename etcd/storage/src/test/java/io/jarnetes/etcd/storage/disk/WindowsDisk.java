@@ -48,7 +48,11 @@ public final class WindowsDisk extends ForwardingDisk {
 
     @Override
     public boolean tryRename(Path from, Path to) {
-        return !names.containsValue(to) && super.tryRename(from, to);
+        if (names.containsValue(to)) {
+            return false;
+        }
+        rename(from, to);
+        return true;
     }
 
     @Override
