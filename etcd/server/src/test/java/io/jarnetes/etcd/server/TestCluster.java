@@ -14,15 +14,18 @@ import io.jarnetes.tests.support.TestPorts;
 import io.netty.handler.ssl.SslContext;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
@@ -39,6 +42,7 @@ public final class TestCluster implements AutoCloseable {
     private final List<EtcdConfig> configs = new ArrayList<>();
     private final List<@Nullable EtcdServer> servers = new ArrayList<>();
     private final List<EtcdClient> clients = new ArrayList<>();
+    private final List<OutputStream> logFiles = new CopyOnWriteArrayList<>();
     private V2Routes.Factory v2Routes = V2Routes.Factory.NONE;
 
     public TestCluster(Path dir, int members, String scheme, UnaryOperator<EtcdConfig> change)
@@ -103,15 +107,13 @@ public final class TestCluster implements AutoCloseable {
 
     /** Starts a member without waiting for it. */
     public void begin(int i) throws IOException {
-        Log log =
-                new ZapLog(
-                        new BufferedOutputStream(
-                                Files.newOutputStream(
-                                        dir.resolve("m" + i + ".log"),
-                                        java.nio.file.StandardOpenOption.CREATE,
-                                        java.nio.file.StandardOpenOption.APPEND)),
-                        Log.Level.INFO,
-                        "test");
+        OutputStream file =
+                Files.newOutputStream(
+                        dir.resolve("m" + i + ".log"),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.APPEND);
+        logFiles.add(file);
+        Log log = new ZapLog(new BufferedOutputStream(file), Log.Level.INFO, "test");
         servers.set(i, EtcdServer.start(configs.get(i), runtime, time, v2Routes, log));
     }
 
@@ -240,5 +242,13 @@ public final class TestCluster implements AutoCloseable {
             }
         }
         runtime.close();
+        // Windows can't delete a folder with an open file.
+        for (OutputStream file : logFiles) {
+            try {
+                file.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 }

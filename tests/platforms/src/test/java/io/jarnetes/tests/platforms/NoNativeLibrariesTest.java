@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class NoNativeLibrariesTest {
 
     @Test
-    void aWorkshopRuns() throws IOException {
+    void theFirstLabRuns() throws IOException {
         try (Laptop laptop =
                 new Laptop(
                         "/bundle/bin/jarnetes",
@@ -22,8 +22,8 @@ class NoNativeLibrariesTest {
                                 container.withEnv(
                                         "JAVA_TOOL_OPTIONS", "-Dio.netty.native.workdir=/proc"))) {
             Workshop workshop = new Workshop(laptop);
-            workshop.play();
             workshop.up();
+            workshop.firstLab();
             assertThat(laptop.ok("grep -o '/.*[.]so.*' /proc/$(< /up.pid)/maps").lines())
                     .anyMatch(library -> library.endsWith("/libnio.so"))
                     .allMatch(library -> library.matches("/(bundle/java|usr)/lib/.*"));

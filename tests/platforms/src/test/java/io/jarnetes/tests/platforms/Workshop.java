@@ -53,7 +53,7 @@ record Workshop(Laptop laptop) {
     }
 
     /** The README's commands, as they stand there. */
-    private void firstLab() throws IOException {
+    void firstLab() throws IOException {
         List<String> commands =
                 Files.readString(Checkout.path("README.md"))
                         .lines()

@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -24,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * project's member. {@code -Drewrite=true} runs them with upstream's etcdctl again; {@code
  * -Dtheme=keys} runs only one file.
  */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the transcripts have Unix's paths and programs")
 public class EtcdctlTranscriptTest {
     public static final Path COMMANDS = Checkout.path("etcd/ctl/src/test/testdata/etcdctl");
     private static final boolean REWRITE = Boolean.getBoolean("rewrite");

@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * print the same about this project's members as upstream's did about its own. {@code
  * -Drewrite=true} runs them with upstream's again.
  */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the transcripts have Unix's paths")
 class LabTranscriptTest {
     private static final Path LABS = Path.of("src/test/testdata/labs");
     private static final boolean REWRITE = Boolean.getBoolean("rewrite");
