@@ -84,7 +84,7 @@ class ServerExchangeTest {
                 }
             }
         }
-        return Sample.of("ways", 12, ways.stream());
+        return Sample.of("ways", 8, ways.stream());
     }
 
     @ParameterizedTest

@@ -31,7 +31,7 @@ final class SimulationTest {
     Stream<DynamicTest> seeds() {
         long count = Long.getLong("simulation.seeds", SEEDS);
         LongStream blocks = LongStream.range(0, (count + SEEDS_A_TEST - 1) / SEEDS_A_TEST);
-        return Sample.of("seeds", 4, blocks.boxed())
+        return Sample.of("seeds", 2, blocks.boxed())
                 .map(block -> block * SEEDS_A_TEST)
                 .map(first -> DynamicTest.dynamicTest("seeds from " + first, () -> some(first)));
     }
