@@ -130,10 +130,11 @@ record Rejection(String reason, String message) {
                         new Rejection(check, "Predicate " + check + " failed: node(s) " + why));
     }
 
-    /** The fields of the rejected pod's status. */
+    /** A merge patch for the rejected pod's status. */
     ObjectNode status(Instant now) {
         return Json.of("phase", "Failed", "reason", reason)
                 .put("message", "Pod was rejected: " + message)
-                .put("startTime", KubeObject.time(now));
+                .put("startTime", KubeObject.time(now))
+                .putNull("conditions");
     }
 }

@@ -8,6 +8,7 @@ import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.kubemodel.objects.Pod;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,5 +44,20 @@ class RejectionTest {
                         List.of(other),
                         new Node(object(node)));
         assertThat(rejection.map(Rejection::reason).orElse("none")).isEqualTo(reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    spec: {securityContext: {sysctls: [{name: net/ipv4/tcp_rmem}]}} |
+                    spec: {securityContext: {sysctls: [{name: kernel.msgmax}]}} | SysctlForbidden
+                    spec: {os: {name: windows}} | PodOSNotSupported
+                    metadata: {labels: {kubernetes.io/os: windows}} | PodOSSelectorNodeLabelDoesNotMatch
+                    """)
+    void someSpecsFitNoNode(String fields, @Nullable String reason) {
+        Pod pod = new Pod(KubeObject.of(TestObjects.yaml("{" + fields + "}")));
+        assertThat(Rejection.ofSpec(pod).map(Rejection::reason).orElse(null)).isEqualTo(reason);
     }
 }

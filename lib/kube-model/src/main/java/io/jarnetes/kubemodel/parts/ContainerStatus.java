@@ -17,11 +17,6 @@ public record ContainerStatus(JsonNode tree) {
         return Trees.integer(tree, 0, "restartCount");
     }
 
-    /** Its ID in the runtime; empty before it has started. */
-    public String containerId() {
-        return Trees.text(tree, "containerID");
-    }
-
     /** The limits and requests that it runs with. */
     public JsonNode resources() {
         return tree.path("resources");
@@ -29,16 +24,6 @@ public record ContainerStatus(JsonNode tree) {
 
     public boolean running() {
         return Trees.present(tree, "state", "running");
-    }
-
-    /** When it started, as the API writes it; empty unless it runs. */
-    public String startedAt() {
-        return Trees.text(tree, "state", "running", "startedAt");
-    }
-
-    /** How its last run ended; missing if this is the first. */
-    public JsonNode lastState() {
-        return tree.path("lastState");
     }
 
     /** The exit code; 0 while it still runs. */
