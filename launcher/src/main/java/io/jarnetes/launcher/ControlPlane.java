@@ -14,9 +14,6 @@ import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.StatusFile;
 import io.jarnetes.launcher.docker.DockerWorkers;
 import io.jarnetes.launcher.faults.Controls;
-import io.jarnetes.launcher.health.ApiProbe;
-import io.jarnetes.launcher.health.EtcdProbe;
-import io.jarnetes.launcher.health.Readiness;
 import io.jarnetes.launcher.network.Machine;
 import io.jarnetes.launcher.restore.OneCluster;
 import io.jarnetes.launcher.restore.SavedCluster;
@@ -25,10 +22,8 @@ import io.jarnetes.launcher.restore.Swap;
 import io.jarnetes.launcher.snapshots.Snapshots;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.launcher.timeout.ProgressTimeout;
 import io.jarnetes.pki.PkiDirectory;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,7 +32,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -59,11 +53,6 @@ import org.jspecify.annotations.Nullable;
  * is started with {@code --enable-native-access=ALL-UNNAMED}.
  */
 public final class ControlPlane implements AutoCloseable {
-
-    /** How long a start may go without progress. */
-    private static final Duration READY_LIMIT = Duration.ofSeconds(180);
-
-    private static final long LOOK_NANOS = 10_000_000;
 
     private final DataDirectory directory;
     private final CommandLines lines;
@@ -298,49 +287,7 @@ public final class ControlPlane implements AutoCloseable {
     }
 
     private boolean awaitReady(CompletableFuture<Void> stop, Progress shown) {
-        PkiDirectory pki = pki();
-        try (ApiProbe api = ApiProbe.administrator(lines.apiserverUrl(), pki, ApiProbe.STARTING);
-                EtcdProbe etcd = new EtcdProbe(api, etcdEndpoints(), insecureEtcd() ? null : pki)) {
-            // Ends requests that are still waiting for an answer, so that they don't delay the
-            // stop or the error.
-            CompletableFuture<Object> over = CompletableFuture.anyOf(stop, failed());
-            over.thenRun(api::close);
-            over.thenRun(etcd::close);
-            Readiness readiness =
-                    new Readiness(api, etcd, options, lines, directory.identity(), shown);
-            // A start loads classes all along, however slow the machine is, but not for ever.
-            ProgressTimeout timeout =
-                    new ProgressTimeout(READY_LIMIT, () -> readiness.passed() + loadedClasses());
-            while (!readiness.look() || !components.waiting().isEmpty() || failed().isDone()) {
-                if (stop.isDone()) {
-                    return false;
-                }
-                if (failed().isDone()) {
-                    throw new UserException(failed().join());
-                }
-                if (timeout.exhausted()) {
-                    throw notReady(readiness, timeout);
-                }
-                LockSupport.parkNanos(LOOK_NANOS);
-            }
-        }
-        return true;
-    }
-
-    private static long loadedClasses() {
-        return ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
-    }
-
-    private UserException notReady(Readiness readiness, ProgressTimeout timeout) {
-        String missing = readiness.missing();
-        return new UserException(
-                "not ready after %d s, and no longer making progress: time ran out waiting for %s; the logs are in %s"
-                        .formatted(
-                                timeout.waited().toSeconds(),
-                                missing.isEmpty()
-                                        ? String.join(", ", components.waiting())
-                                        : missing,
-                                directory.logs()));
+        return new ReadyWait(directory, lines, options, pki(), components).await(stop, shown);
     }
 
     /**

@@ -42,9 +42,9 @@ final class UpCommand extends OwnCommand {
             Usage: jarnetes up [FLAGS]
 
             Starts etcd, kube-apiserver, kube-controller-manager, kube-scheduler and simulated
-            nodes in one process, and stays in the foreground until Ctrl-C. A component that ends
-            is started again, unless it can't recover, as with a full disk. With --workers, Pods run
-            in real containers.
+            nodes in one process, and stays in the foreground until Ctrl-C, unless it has --detach.
+            A component that ends is started again, unless it can't recover, as with a full disk. With
+            --workers, Pods run in real containers.
             """;
 
     private static final List<String> MEDIA_TYPES =

@@ -41,21 +41,18 @@ public final class HealthCheck {
     private final CommandLines lines;
     private final String identity;
     private final PkiDirectory pki;
+    private final boolean elsewhere;
 
-    private HealthCheck(UpOptions options, CommandLines lines, String identity, PkiDirectory pki) {
-        this.options = options;
-        this.lines = lines;
-        this.identity = identity;
-        this.pki = pki;
+    private HealthCheck(Path dir, Remembered remembered) {
+        this.options = remembered.lastStart();
+        this.lines = CommandLines.ofLastStart(dir, remembered);
+        this.identity = remembered.identity();
+        this.pki = new PkiDirectory(lines.pki(), Clock.systemUTC(), new SecureRandom());
+        this.elsewhere = remembered.process().elsewhere();
     }
 
     public static HealthCheck of(Path dir, Remembered remembered) {
-        CommandLines lines = CommandLines.ofLastStart(dir, remembered);
-        return new HealthCheck(
-                remembered.lastStart(),
-                lines,
-                remembered.identity(),
-                new PkiDirectory(lines.pki(), Clock.systemUTC(), new SecureRandom()));
+        return new HealthCheck(dir, remembered);
     }
 
     public List<ComponentHealth> all() {
@@ -159,6 +156,12 @@ public final class HealthCheck {
 
     /** The health of a component that works only while it holds its lease. */
     private ComponentHealth elected(ApiProbe api, String name, int port) {
+        if (elsewhere) {
+            // Its port is on the loopback of another container, so only its lease can tell.
+            return Readiness.leads(api, name, identity)
+                    ? new ComponentHealth(name, true, "holds its lease", "yes", version(api), NONE)
+                    : unknown(name, NONE);
+        }
         String url = "https://127.0.0.1:" + port;
         try (ApiProbe component = ApiProbe.selfSigned(url, limit)) {
             boolean answers = component.get("/healthz").isPresent();

@@ -5,9 +5,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.jarnetes.apiserver.server.storage.encryption.EncryptionConfig;
 import io.jarnetes.etcd.ctl.etcdutl.EtcdutlProgram;
 import io.jarnetes.etcd.ctl.reader.SnapshotReader;
+import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
+import io.jarnetes.etcd.raft.message.Entry;
+import io.jarnetes.etcd.raft.message.EntryType;
+import io.jarnetes.etcd.raft.message.HardState;
+import io.jarnetes.etcd.storage.disk.Disk;
+import io.jarnetes.etcd.storage.wal.Wal;
+import io.jarnetes.etcd.storage.wal.WalOptions;
+import io.jarnetes.etcd.storage.wal.WalSnapshot;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.pki.PkiDirectory;
 import java.nio.file.Files;
@@ -15,6 +25,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
@@ -123,6 +134,27 @@ class SnapshotCommandTest {
                                 .status())
                 .isZero();
         assertThat(snapshot(ours, "restore", "lesson-1")).doesNotContain("former");
+    }
+
+    @Test
+    void aKilledMembersSnapshotHasTheWritesThatOnlyItsWalHas() throws Exception {
+        PutRequest.Builder put =
+                PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("/registry/namespaces/default"))
+                        .setValue(ByteString.copyFromUtf8("only logged"));
+        byte[] request = InternalRaftRequest.newBuilder().setPut(put).build().toByteArray();
+        try (Wal wal =
+                Wal.open(
+                                Disk.real(),
+                                ours.resolve("etcd-1/member/wal"),
+                                new WalSnapshot(1, 1, null),
+                                WalOptions.DEFAULTS)
+                        .wal()) {
+            wal.save(new HardState(2, 0, 2), List.of(new Entry(EntryType.NORMAL, 2, 2, request)));
+        }
+        snapshot(ours, "save", "killed");
+        snapshot(ours, "restore", "killed");
+        assertThat(state()).isEqualTo("only logged");
     }
 
     @Test
