@@ -20,7 +20,8 @@ public final class Varying {
                     "\\b[0-9a-f]{8,16}\\b", "ID",
                     // Addresses, revisions and sizes.
                     "127\\.0\\.0\\.1:\\d+", "127.0.0.1:PORT",
-                    "\\b\\d+(\\.\\d+)? [kM]i?B\\b", "SIZE",
+                    "\\b\\d+(\\.\\d+)? ([kM]i?)?B\\b", "SIZE",
+                    "\\b\\d+%", "SHARE",
                     "\\b\\d{2,}\\b", "N",
                     // The Raft term, which counts the elections.
                     "((?:true|false) \\| *)\\d$", "$1N",
