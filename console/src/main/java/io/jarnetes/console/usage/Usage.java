@@ -64,7 +64,7 @@ public record Usage(
     /**
      * @param writes since the last compaction
      * @param version the writes since the key was created; 0 if it is deleted
-     * @param by the field managers of its latest writes, as far as they are known
+     * @param by the most frequent field managers of its latest writes, as far as they are known
      */
     public record Rewritten(String key, long writes, long version, long history, List<String> by) {}
 }

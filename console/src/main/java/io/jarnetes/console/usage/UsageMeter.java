@@ -16,6 +16,7 @@ import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -39,6 +40,7 @@ public final class UsageMeter {
     private static final int MAX_GROUPS = 50_000;
 
     private static final int DESCRIBED_WRITES = 10;
+    private static final int MAX_AUTHORS = 2;
 
     private static final Comparator<Row> LARGEST =
             Comparator.comparingLong(Row::bytes).reversed().thenComparing(Row::name);
@@ -258,6 +260,12 @@ public final class UsageMeter {
                 tally.writes,
                 tally.version,
                 tally.history,
-                authors.stream().distinct().toList());
+                authors.stream()
+                        .distinct()
+                        .sorted(
+                                Comparator.comparingInt(
+                                        name -> -Collections.frequency(authors, name)))
+                        .limit(MAX_AUTHORS)
+                        .toList());
     }
 }

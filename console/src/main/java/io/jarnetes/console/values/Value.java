@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues.Content;
-import io.jarnetes.apiserver.server.storage.codec.StoredValues.Encoding;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -46,7 +46,7 @@ public record Value(
         }
         if (stored.length == 0 || (stored[0] > ' ' && stored[0] != '{' && stored[0] != 'k')) {
             // Neither JSON nor "k8s". The decoder would find that out by an exception for each key.
-            return of(pair.key(), new Content("text", null, stored));
+            return of(pair.key(), new Content("text", null, stored, false));
         }
         try {
             return of(pair.key(), values.read(KeyText.decoded(pair.key()), stored));
@@ -54,8 +54,8 @@ public record Value(
             // A decoder's message may quote the value.
             String problem =
                     unreadable(
-                            KeyText.of(pair.key()),
-                            stored,
+                            pair,
+                            values,
                             "it is damaged, or of a kind that this version doesn't know");
             return new Value("unknown", null, new byte[0], Masks.isSecret(pair.key(), ""), problem);
         }
@@ -99,18 +99,15 @@ public record Value(
     /**
      * Says why a value can't be read, and what to do.
      *
-     * @param why the reason if it isn't encrypted
+     * @param why the reason if encryption isn't
      */
-    public static String unreadable(String key, byte[] stored, String why) {
-        Encoding encoding = StoredValues.encoding(stored);
-        if (!encoding.encrypted()) {
-            return "%s can't be read: %s".formatted(key, why);
+    public static String unreadable(Pair pair, StoredValues values, String why) {
+        String key = KeyText.of(pair.key());
+        try {
+            values.decrypt(KeyText.decoded(pair.key()), Objects.requireNonNull(pair.value()));
+            return key + " can't be read: " + why;
+        } catch (StorageException e) {
+            return key + " is " + e.getMessage();
         }
-        if (encoding.provider().equals("kms")) {
-            return "%s is encrypted by the KMS plugin \"%s\", and only an API server with that plugin can read it: ask it with kubectl"
-                    .formatted(key, encoding.keyName());
-        }
-        return "%s is encrypted (%s, key \"%s\"), and that key is missing: name the API server's encryption configuration with --%s"
-                .formatted(key, encoding.provider(), encoding.keyName(), ENCRYPTION_FLAG);
     }
 }

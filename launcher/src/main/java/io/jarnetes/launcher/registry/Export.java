@@ -28,11 +28,7 @@ final class Export {
     private static final String OTHER = "other built-in types";
     private static final String DEFAULT_ACCOUNT = "the default ServiceAccount";
 
-    /**
-     * Custom resources come last. A controller creates the default ServiceAccount just after the
-     * namespace, and kubectl fails if that falls between its look and its create, so ours waits
-     * until Pods need it. Bare Pods precede the limits, which they may be older than.
-     */
+    /** Bare Pods precede the limits, which they may be older than. Custom resources follow. */
     private static final List<String> ORDER =
             List.of(
                     "serviceaccounts",
@@ -50,6 +46,12 @@ final class Export {
                     "jobs",
                     "cronjobs",
                     "horizontalpodautoscalers");
+
+    /**
+     * A controller creates the default ServiceAccount just after the namespace, and kubectl fails
+     * if that falls between its own look and its create. After this many objects it rarely does.
+     */
+    private static final int HEAD_START_OBJECTS = 8;
 
     /** What Kubernetes' controllers create for an owner. */
     private static final Set<String> DEPENDENTS =
@@ -84,6 +86,7 @@ final class Export {
     private final Set<String> notes = new LinkedHashSet<>();
     private final Map<String, Integer> leftOut = new TreeMap<>();
     private int secretsLeftOut;
+    private int printed;
     private long revision;
 
     /**
@@ -119,7 +122,7 @@ final class Export {
         }
         print(place, object);
         if (place.type().equals("namespaces")) {
-            content(place.name());
+            content(place.name(), object);
         }
         return List.copyOf(notes);
     }
@@ -155,7 +158,7 @@ final class Export {
         return intact;
     }
 
-    private void content(String namespace) {
+    private void content(String namespace, ObjectNode itself) {
         List<Place> places = new ArrayList<>();
         registry.store()
                 .keys(
@@ -167,11 +170,11 @@ final class Export {
                                 places.add(place);
                             }
                         });
-        places.sort(Comparator.comparingInt(Export::rank));
-        places.forEach(this::member);
+        places.sort(Comparator.comparingInt(this::rank));
+        places.forEach(place -> member(place, itself));
         if (!leftOut.isEmpty()) {
             note(
-                    "left out, because controllers create them: %s",
+                    "left out, because controllers create them: Events, Leases, %s",
                     leftOut.entrySet().stream()
                             .map(each -> each.getKey() + " (" + each.getValue() + ")")
                             .collect(Collectors.joining(", ")));
@@ -181,7 +184,10 @@ final class Export {
         }
     }
 
-    private static int rank(Place place) {
+    private int rank(Place place) {
+        if (place.type().equals("resourcequotas") && countsWorkloads(object(place))) {
+            return ORDER.size() + 1;
+        }
         if (place.type().contains(".")) {
             return ORDER.size();
         }
@@ -189,26 +195,44 @@ final class Export {
         return ORDER.indexOf(ORDER.contains(type) ? type : OTHER);
     }
 
+    /** Such a quota would refuse the workloads that exceeded it, since they were older. */
+    private static boolean countsWorkloads(@Nullable ObjectNode quota) {
+        return quota != null
+                && quota.at("/spec/hard").propertyNames().stream()
+                        .anyMatch(name -> name.matches("count/.*\\..*|.*replicationcontrollers"));
+    }
+
+    private @Nullable ObjectNode object(Place place) {
+        return registry.object(registry.store().get(key(place), revision));
+    }
+
+    private static String key(Place place) {
+        return place.prefix() + place.namespace() + "/" + place.name();
+    }
+
     private static boolean isDefaultAccount(Place place) {
         return place.type().equals("serviceaccounts") && place.name().equals("default");
     }
 
-    private void member(Place place) {
+    private void member(Place place, ObjectNode namespace) {
         if (place.type().equals("secrets") && !secrets) {
             secretsLeftOut++;
             return;
         }
         if (Comparison.NOISE.contains(place.type())) {
-            leftOut.merge(place.type(), 1, Integer::sum);
             return;
         }
-        String key = place.prefix() + place.namespace() + "/" + place.name();
-        ObjectNode object = registry.object(registry.store().get(key, revision));
+        ObjectNode object = object(place);
         if (object == null || Manifest.kind(object).isEmpty()) {
-            registry.unreadable(key, KeyText.of(key) + " isn't a Kubernetes object");
+            registry.unreadable(key(place), KeyText.of(key(place)) + " isn't a Kubernetes object");
         } else if (isRecreated(place, object)) {
             leftOut.merge(place.type(), 1, Integer::sum);
         } else {
+            if (isDefaultAccount(place) && printed < HEAD_START_OBJECTS) {
+                // To compare an object that exists, kubectl first loads the API's schema.
+                output.accept(Manifest.of(namespace));
+                note("the Namespace is repeated, so that kubectl doesn't race its controller");
+            }
             print(place, object);
         }
     }
@@ -280,6 +304,7 @@ final class Export {
             note("%s is so large that it needs `kubectl apply --server-side`", name);
         }
         output.accept(manifest);
+        printed++;
     }
 
     private static boolean hasFinished(ObjectNode object) {

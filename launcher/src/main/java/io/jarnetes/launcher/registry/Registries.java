@@ -90,7 +90,7 @@ final class Registries implements AutoCloseable {
     }
 
     List<String> warnings() {
-        return opened.stream().flatMap(registry -> registry.warning().stream()).toList();
+        return opened.stream().flatMap(registry -> registry.warnings().stream()).toList();
     }
 
     /** Says what to do about a failed read. */

@@ -20,9 +20,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ final class Registry {
     private final RegistryNames names;
 
     private final Set<String> unreadable = new HashSet<>();
+    private final SortedSet<String> partial = new TreeSet<>();
     private String firstProblem = "";
     private long newest;
     private long oldest;
@@ -151,18 +153,20 @@ final class Registry {
      * @throws UserException if it can't be read
      */
     Content read(Pair pair) {
-        byte[] stored = Objects.requireNonNull(pair.value());
         try {
-            return values.read(KeyText.decoded(pair.key()), stored);
+            Content content =
+                    values.read(KeyText.decoded(pair.key()), Objects.requireNonNull(pair.value()));
+            if (content.partial()) {
+                partial.add(pair.key());
+            }
+            return content;
         } catch (StorageException e) {
             throw new UserException(
-                    Value.unreadable(
-                            KeyText.of(pair.key()), stored, String.valueOf(e.getMessage())),
-                    e);
+                    Value.unreadable(pair, values, String.valueOf(e.getMessage())), e);
         }
     }
 
-    /** Like {@link #read}, but a failure gives null, and is counted for the {@link #warning}. */
+    /** Like {@link #read}, but a failure gives null, and is counted for the {@link #warnings}. */
     @Nullable Content readable(Pair pair) {
         try {
             return read(pair);
@@ -179,12 +183,19 @@ final class Registry {
         unreadable.add(key);
     }
 
-    Optional<String> warning() {
-        return unreadable.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        "warning: keys that can't be read: %d; %s"
-                                .formatted(unreadable.size(), firstProblem));
+    List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        if (!unreadable.isEmpty()) {
+            warnings.add(
+                    "warning: keys that can't be read: %d; %s"
+                            .formatted(unreadable.size(), firstProblem));
+        }
+        if (!partial.isEmpty()) {
+            warnings.add(
+                    "warning: objects whose unknown fields are left out: %d, such as %s"
+                            .formatted(partial.size(), KeyText.of(partial.getFirst())));
+        }
+        return warnings;
     }
 
     /** Null for no write, for a deletion, and for a value that isn't a readable object. */

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.launcher.text.UserException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -142,6 +144,15 @@ class RegistryCommandTest extends WithEtcd {
     }
 
     @Test
+    void aWrongKeyIsNamedAsTheCause() throws Exception {
+        String flag = withKeys();
+        Path keys = dir.resolve("keys.yaml");
+        Files.writeString(keys, Files.readString(keys).replace("AAAA", "BBBB"));
+        assertThatThrownBy(() -> registry("get secret/token", flag))
+                .hasMessageEndingWith("is the wrong key");
+    }
+
+    @Test
     void historyGoesOnWithoutTheKey() throws Exception {
         assertThat(table("history secret/token").subList(1, 3))
                 .satisfiesExactly(
@@ -161,7 +172,7 @@ class RegistryCommandTest extends WithEtcd {
                 "get deploy/web --rev 3 | wasn't there at revision 3",
                 "get cm/old --rev 2 | that revision was compacted",
                 "get deploy/web --rev 99 | etcd hasn't reached that revision yet",
-                "get secret/token | is encrypted (aescbc, key \"key1\"), and that key is missing",
+                "get secret/token | is encrypted with the aescbc key \"key1\", which is missing",
                 "ls deploymnets | did you mean deployments?",
                 "ls cm -n def | no key begins with /registry/configmaps/def/;",
                 "du deploymnets | did you mean deployments?",

@@ -19,7 +19,7 @@ export function UsagePanel() {
     wish.measure = false;
     return { measure };
   }
-  function measure() {
+  function onClick() {
     wish.measure = true;
     setPresses(presses + 1);
   }
@@ -28,8 +28,7 @@ export function UsagePanel() {
     everyMillis: EVERY_MILLIS,
   });
   const { usage, percent = null } = data ?? {};
-  const action =
-    data?.large && h("button", { class: "button", onClick: measure }, t("usageMeasure"));
+  const action = data?.large && h("button", { class: "button", onClick }, t("usageMeasure"));
   const progress = percent !== null && t("usageMeasuring", { percent });
   if (!usage) {
     return h(
@@ -76,7 +75,7 @@ function Parts(parts) {
   return h(
     "div",
     { class: "usage-parts" },
-    bar(
+    barOf(
       PARTS.map((part) => [part, parts[part]]),
       parts.total,
     ),
@@ -110,7 +109,7 @@ function Charts({ types, namespaces, keys, rewritten, prefixes }) {
         name: key,
         params: { key, tab: "history" },
         amount: [`${formatNumber(writes)}×`, ...by].join(" "),
-        bar: bar([["history", writes]], most),
+        bar: barOf([["history", writes]], most),
       })),
     ),
   );
@@ -130,7 +129,7 @@ function sizes(title, { largest }, paramsOf) {
       params: paramsOf(name),
       amount: formatBytes(current + history),
       detail: `${t("part.current")} ${formatBytes(current)}, ${t("part.history")} ${formatBytes(history)}`,
-      bar: bar(
+      bar: barOf(
         [
           ["current", current],
           ["history", history],
@@ -169,7 +168,7 @@ function chart(title, rows) {
  * @param {[string, number][]} pieces
  * @param {number} full the amount that fills the bar
  */
-function bar(pieces, full) {
+function barOf(pieces, full) {
   return h(
     "span",
     { class: "usage-bar", "aria-hidden": true },

@@ -111,6 +111,10 @@ final class MixedCluster implements AutoCloseable {
         CLIENTS.forEach(ours::startComponent);
     }
 
+    void startOurNodes() {
+        ours.startComponent("node");
+    }
+
     /** Stops all but etcd, and empties it. */
     void erase() {
         stopClients();
@@ -127,7 +131,7 @@ final class MixedCluster implements AutoCloseable {
     void useControllersAndScheduler(Maker maker) throws IOException {
         LEADERS.forEach(this::stop);
         // Saves the wait for the leases to expire.
-        kubectl("-n kube-system delete leases " + String.join(" ", LEADERS));
+        kubectl("-n kube-system delete leases --ignore-not-found " + String.join(" ", LEADERS));
         for (String program : LEADERS) {
             start(program, maker);
         }

@@ -124,8 +124,8 @@ class RegistryCommandTest {
         assertThatThrownBy(
                         () -> Commands.run(new RegistryCommand(), env, "get", "secrets/default/db"))
                 .hasMessage(
-                        "/registry/secrets/default/db is encrypted (aescbc, key \"key1\"), and that"
-                                + " key is missing: name the API server's encryption configuration with"
+                        "/registry/secrets/default/db is encrypted with the aescbc key \"key1\", which"
+                                + " is missing; name its file with"
                                 + " --encryption-provider-config");
         assertThat(
                         Commands.run(

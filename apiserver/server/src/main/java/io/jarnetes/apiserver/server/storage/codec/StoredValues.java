@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.DecodeException;
+import io.jarnetes.apiserver.schema.codec.Decoded;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.RawTree;
 import io.jarnetes.apiserver.schema.codec.StoredDecoder;
@@ -65,8 +66,10 @@ public final class StoredValues {
      * @param format as in {@link Encoding}, but of the decrypted value
      * @param object null for values that aren't objects, such as the number that API servers keep
      *     for compactions
+     * @param partial whether the object had fields that this version doesn't know, and has dropped
      */
-    public record Content(String format, @Nullable ObjectNode object, byte[] plain) {}
+    public record Content(
+            String format, @Nullable ObjectNode object, byte[] plain, boolean partial) {}
 
     /** For unencrypted values. */
     public static StoredValues inClear() {
@@ -148,10 +151,15 @@ public final class StoredValues {
      * @throws StorageException CORRUPT when no key fits, or a protobuf message can't be read
      */
     public Content read(String key, byte[] value) {
-        byte[] plain = transformer.fromStorage(value, key).bytes();
+        byte[] plain = decrypt(key, value);
         try {
             if (StorageCodec.isProtobuf(plain) || StoredDecoder.isCbor(plain)) {
-                return new Content(encoding(plain).format(), decoder.decode(plain).object(), plain);
+                Decoded decoded = decoder.decode(plain);
+                return new Content(
+                        encoding(plain).format(),
+                        decoded.object(),
+                        plain,
+                        !decoded.strictErrors().isEmpty());
             }
         } catch (DecodeException e) {
             throw new StorageException(
@@ -159,11 +167,11 @@ public final class StoredValues {
         }
         try {
             if (RawTree.read(plain, MediaType.JSON).tree() instanceof ObjectNode object) {
-                return new Content("JSON", object, plain);
+                return new Content("JSON", object, plain, false);
             }
         } catch (DecodeException e) {
             // Some values below /registry aren't objects.
         }
-        return new Content("text", null, plain);
+        return new Content("text", null, plain, false);
     }
 }
