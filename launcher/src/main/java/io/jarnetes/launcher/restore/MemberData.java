@@ -1,7 +1,6 @@
 package io.jarnetes.launcher.restore;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import io.jarnetes.etcd.proto.etcdserverpb.Metadata;
+import io.jarnetes.etcd.ctl.reader.MemberIdentity;
 import io.jarnetes.etcd.storage.backend.Bucket;
 import io.jarnetes.etcd.storage.backend.Meta;
 import io.jarnetes.etcd.storage.bbolt.Cursor;
@@ -71,14 +70,14 @@ public record MemberData(
             return Optional.empty();
         }
         try (Db db = Db.open(Disk.real(), database(folder), READING)) {
-            Metadata ids = Metadata.parseFrom(Wal.metadata(Disk.real(), wal(folder)));
+            MemberIdentity ids = MemberIdentity.read(wal(folder));
             return Optional.of(db.view(tx -> read(folder, ids, tx)));
-        } catch (InvalidProtocolBufferException | RuntimeException e) {
+        } catch (RuntimeException e) {
             return Optional.empty();
         }
     }
 
-    private static MemberData read(Path folder, Metadata ids, Tx tx) {
+    private static MemberData read(Path folder, MemberIdentity ids, Tx tx) {
         Map<Revision, Integer> writes = new HashMap<>();
         Cursor keys = cursor(tx, Bucket.KEY);
         for (int i = 0; i < SAMPLE && (i == 0 ? keys.first() : keys.next()); i++) {
@@ -92,8 +91,8 @@ public record MemberData(
                         .anyMatch(name -> name.matches(RESTORE_SNAP));
         return new MemberData(
                 String.valueOf(folder.getFileName()),
-                ids.getClusterID(),
-                ids.getNodeID(),
+                ids.clusterId(),
+                ids.memberId(),
                 writes.keySet().stream().mapToLong(Revision::main).max().orElse(0),
                 writes,
                 restored,
