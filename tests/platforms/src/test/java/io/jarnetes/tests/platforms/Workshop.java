@@ -48,7 +48,13 @@ record Workshop(Laptop laptop) {
         up();
         ok("kubectl scale deployment web --replicas=3 && kubectl rollout status deployment web");
         ok("jarnetes etcdctl snapshot save backup.db");
+        ok(
+                "kubectl delete deployment web && jarnetes snapshot restore backup.db --data-dir "
+                        + DATA);
+        ok("kubectl get deployment web");
         stop();
+        assertThat(laptop.ok("jarnetes registry get deployment/web --snapshot backup.db"))
+                .contains("replicas: 3");
         restoreAndDefragment();
     }
 

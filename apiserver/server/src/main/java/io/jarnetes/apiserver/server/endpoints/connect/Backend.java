@@ -52,6 +52,7 @@ record Backend(
                             case "attach" -> "is no process to attach to";
                             case "portforward" -> "are no ports to forward";
                             default -> "is no server to connect to";
-                        });
+                        }
+                        + "; use real workers for that");
     }
 }
