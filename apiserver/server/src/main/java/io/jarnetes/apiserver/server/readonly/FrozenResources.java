@@ -124,11 +124,14 @@ final class FrozenResources implements ServedResources, ServedResources.Snapshot
     FrozenStore store(ResourceDefinition resource) {
         GroupResource name = new GroupResource(resource.group(), resource.plural());
         GroupVersionKind hub = BuiltInRegistry.hubOf(builtIn, resource);
+        StorageCodec storage =
+                new StorageCodec(
+                        codec, defaults, hub, resource.stored(), converter, MediaType.JSON);
         return new FrozenStore(
                 name,
                 keys,
                 prefix(resource),
-                entry -> decode(resource, hub, entry),
+                entry -> decode(resource, storage, entry),
                 resource.custom() ? customs.fieldLabels(resource) : FieldLabels.of(name.toString()),
                 found);
     }
@@ -164,14 +167,11 @@ final class FrozenResources implements ServedResources, ServedResources.Snapshot
         }
     }
 
-    private Shown decode(ResourceDefinition resource, GroupVersionKind hub, Entry entry) {
+    private Shown decode(ResourceDefinition resource, StorageCodec storage, Entry entry) {
         byte[] plain = values.decrypt(entry.key(), entry.value());
         try {
-            StorageCodec storage =
-                    new StorageCodec(
-                            codec, defaults, hub, resource.stored(), converter, MediaType.JSON);
             if (!resource.custom()
-                    && hub.kind().equals(DEFINITION)
+                    && resource.kind().equals(DEFINITION)
                     && !StoredDecoder.isCbor(plain)) {
                 return shown(entry, storage.decodeToJson(plain), true);
             }
@@ -180,9 +180,9 @@ final class FrozenResources implements ServedResources, ServedResources.Snapshot
             GroupVersionKind kind = GroupVersionKind.of(object);
             boolean readable =
                     resource.custom()
-                            || hub.kind().equals(DEFINITION)
+                            || resource.kind().equals(DEFINITION)
                             || schema.type(kind).isPresent();
-            if (!kind.kind().equals(hub.kind()) || !readable) {
+            if (!kind.kind().equals(resource.kind()) || !readable) {
                 throw new DecodeException("it is a " + kind);
             }
             object.withObjectProperty("metadata").remove("resourceVersion");
