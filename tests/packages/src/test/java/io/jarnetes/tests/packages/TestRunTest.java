@@ -35,6 +35,7 @@ class TestRunTest {
         String root = Files.readString(Checkout.path("pom.xml"));
         String modules = "<module>low</module>\n<module>middle</module>\n<module>high</module>\n";
         write("pom.xml", root.replaceFirst("(?s)(?<=<modules>\n).*?(?=</modules>)", modules));
+        write("tests/jvm.options", Files.readString(Checkout.path("tests/jvm.options")));
         write(".gitignore", "target/\n");
         String version = root.replaceFirst("(?s).*?(<version>.*?</version>).*", "$1");
         module("low", "", version);
