@@ -121,7 +121,7 @@ public record MemberData(
         return !members.isEmpty();
     }
 
-    /** Whether both can be states of one history, to which a leader's log would bring them. */
+    /** Whether both have the same history, so that the one that is behind can catch up. */
     boolean sharesHistoryWith(MemberData other) {
         if (writes.entrySet().stream()
                 .anyMatch(write ->
