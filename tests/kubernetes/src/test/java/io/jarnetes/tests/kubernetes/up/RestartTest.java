@@ -32,9 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("kubernetes")
 class RestartTest {
 
-    /** The JDK's own threads, and pools that all control planes of a JVM share. */
+    /** The JDK's own threads, and those that all control planes of a JVM share. */
     private static final String SHARED =
-            "ForkJoinPool.*|VirtualThread.*|.*Poller.*|process reaper.*|junit.*|Cleaner.*";
+            "ForkJoinPool.*|VirtualThread.*|.*Poller.*|process reaper.*|junit.*|Cleaner.*|watchdog";
 
     @TempDir Path dir;
 
