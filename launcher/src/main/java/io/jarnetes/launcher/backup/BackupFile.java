@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.backup;
 
-import io.jarnetes.base.Invocation;
 import io.jarnetes.etcd.ctl.reader.SnapshotReader;
 import io.jarnetes.etcd.storage.disk.CorruptFileException;
 import io.jarnetes.etcd.storage.disk.DiskException;
@@ -18,7 +17,7 @@ import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot or a member's db file, unpacked if it was packed, and checked. */
-public final class BackupFile implements AutoCloseable {
+public final class BackupFile {
     /** The entries of a zip that {@code jarnetes snapshot save} has written. */
     public static final String DATABASE = "etcd.db";
 
@@ -28,7 +27,6 @@ public final class BackupFile implements AutoCloseable {
     private static final int SECTOR_BYTES = 512;
 
     private final Path source;
-    private final TemporaryFolder folder;
     private final Unpacker unpacker;
     private final Steps steps;
     private FileKind kind = FileKind.BBOLT;
@@ -37,26 +35,9 @@ public final class BackupFile implements AutoCloseable {
 
     BackupFile(Path source, TemporaryFolder folder, Steps steps, long limitBytes) {
         this.source = source;
-        this.folder = folder;
         this.steps = steps;
         this.unpacker = new Unpacker(source, folder, steps, limitBytes);
         this.database = source;
-    }
-
-    /**
-     * @throws UserException if the file is missing, cut, damaged or of another kind
-     */
-    public static BackupFile open(Path file, Invocation invocation) {
-        TemporaryFolder folder = new TemporaryFolder(invocation.env());
-        try (Steps steps = new Steps(invocation)) {
-            BackupFile opened = new BackupFile(file, folder, steps, Unpacker.LIMIT_BYTES);
-            opened.unpack();
-            opened.checkHash();
-            return opened;
-        } catch (RuntimeException e) {
-            folder.close();
-            throw e;
-        }
     }
 
     /** The database: the file itself, or a temporary copy. */
@@ -170,10 +151,5 @@ public final class BackupFile implements AutoCloseable {
     /** The cause may quote the file, so it is kept from controlling the terminal. */
     private UserException damaged(String cause) {
         return new UserException(source + " is damaged: " + cause.replaceAll("[^ -~]", "?"));
-    }
-
-    @Override
-    public void close() {
-        folder.close();
     }
 }

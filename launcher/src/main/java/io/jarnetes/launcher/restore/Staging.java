@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A folder in the data directory in which a restore is built for {@link Swap}, while the cluster
- * may still run. One process at a time has one.
+ * may still run. Only one restore runs at a time.
  */
 public final class Staging implements AutoCloseable {
 
