@@ -11,6 +11,7 @@ import io.jarnetes.etcd.raft.tracker.Progress;
 import io.jarnetes.etcd.raft.tracker.ProgressState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** What a leader does with messages of its term, and what only a leader has to remember. */
@@ -196,6 +197,10 @@ final class Leader {
                         + ": "
                         + refused);
         return Entry.proposal(EntryType.NORMAL, Entry.NO_DATA);
+    }
+
+    OptionalLong readIndexWith(long follower, long term) {
+        return reads.indexWith(follower, term);
     }
 
     /** See {@link RawNode#isConfChangeEarly}. */

@@ -5,6 +5,7 @@ import io.jarnetes.etcd.raft.message.Message;
 import io.jarnetes.etcd.raft.message.MessageType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** How a leader answers ReadIndex requests: only after a quorum has confirmed its leadership. */
 final class LeaderReads {
@@ -44,6 +45,16 @@ final class LeaderReads {
         } else {
             confirm(m);
         }
+    }
+
+    /** See {@link RawNode#readIndexWith}. */
+    OptionalLong indexWith(long follower, long term) {
+        boolean quorum =
+                raft.tracker.voters().committedIndex(id -> id == raft.id || id == follower ? 1 : 0)
+                        == 1;
+        return quorum && term == raft.term && hasCommittedInTerm()
+                ? OptionalLong.of(raft.log.committed())
+                : OptionalLong.empty();
     }
 
     private boolean hasCommittedInTerm() {

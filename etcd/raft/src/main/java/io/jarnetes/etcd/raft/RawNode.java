@@ -16,6 +16,7 @@ import io.jarnetes.etcd.raft.tracker.Progress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -252,6 +253,19 @@ public final class RawNode {
     public void readIndex(byte[] requestContext) {
         Entry request = Entry.proposal(EntryType.NORMAL, requestContext);
         raft.step(Message.of(MessageType.MSG_READ_INDEX).entries(List.of(request)).build());
+    }
+
+    /**
+     * The index for a linearizable read, if that needs no heartbeats. A follower that was still in
+     * this term after the read began has said all that its answer to a heartbeat would say, and of
+     * up to three voters, it and the leader are a quorum.
+     *
+     * @return empty if the caller has to use {@link #readIndex}
+     */
+    public OptionalLong readIndexWith(long follower, long term) {
+        return softState().raftState() == StateType.LEADER
+                ? raft.leader().readIndexWith(follower, term)
+                : OptionalLong.empty();
     }
 
     /** Asks the leader, which may be this member, to hand over to {@code transferee}. */

@@ -25,6 +25,7 @@ import java.util.TreeSet;
 final class SimulatedCluster {
     private static final int INITIAL_VOTERS = 3;
     private static final int IDS = 5;
+    private static final int KEPT_READS = 4;
 
     /** A message on its way; it arrives at a random later step, maybe never, maybe twice. */
     private final List<Message> wire = new ArrayList<>();
@@ -37,6 +38,7 @@ final class SimulatedCluster {
     private final Map<Long, Entry> committed = new HashMap<>();
     private final Map<Long, Long> leaders = new HashMap<>();
     private final Map<String, Long> readsAskedAt = new HashMap<>();
+    private final List<PassedOn> passedOn = new ArrayList<>();
     private final TreeSet<Long> cut = new TreeSet<>();
     private long highestCommitted = SimulatedMember.BEGIN;
     private int counter;
@@ -110,6 +112,22 @@ final class SimulatedCluster {
         String context = m.id() + "-" + counter++;
         readsAskedAt.put(context, highestCommitted);
         m.node().readIndex(context.getBytes(UTF_8));
+        passedOn.add(new PassedOn(m.id(), m.node().hardState().term(), highestCommitted));
+        if (passedOn.size() > KEPT_READS) {
+            passedOn.removeFirst();
+        }
+    }
+
+    /** A read that a member passes on with its term. It may reach any member, however late. */
+    private record PassedOn(long from, long term, long askedAt) {}
+
+    private void checkReadsPassedOn(SimulatedMember m) {
+        for (PassedOn read : passedOn) {
+            long index = m.node().readIndexWith(read.from(), read.term()).orElse(Long.MAX_VALUE);
+            if (index < read.askedAt()) {
+                throw new AssertionError(m.id() + " answers " + read + " with " + index);
+            }
+        }
     }
 
     private void changeMembers(SimulatedMember m) {
@@ -167,6 +185,7 @@ final class SimulatedCluster {
     private void check() {
         for (SimulatedMember m : members.values()) {
             checkElectionSafety(m);
+            checkReadsPassedOn(m);
             m.takeApplied().forEach(e -> checkApplied(m, e));
             m.takeReads().forEach(this::checkRead);
         }

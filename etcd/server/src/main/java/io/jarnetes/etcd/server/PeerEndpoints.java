@@ -97,7 +97,7 @@ final class PeerEndpoints {
     private CompletionStage<Response> renew(Request request) {
         try {
             LeaseKeepAliveRequest asked = LeaseKeepAliveRequest.parseFrom(request.body());
-            return leases.renewHere(asked.getID())
+            return leases.renewFor(request.headers(), asked.getID())
                     .handle((ttl, failure) ->
                             failure == null
                                     ? Response.of(

@@ -325,6 +325,23 @@ public final class EtcdMember {
                 : core.raft().reads().await(where);
     }
 
+    /**
+     * Like {@link #linearizable()}, for a request that a follower has passed on in a term. That
+     * often saves a round trip; see {@link io.jarnetes.etcd.raft.RawNode#readIndexWith}.
+     */
+    public CompletableFuture<Void> linearizable(long follower, long term) {
+        return core.raft()
+                .ask(driver -> driver.node().readIndexWith(follower, term))
+                .thenCompose(index -> {
+                    if (index.isEmpty()) {
+                        return linearizable();
+                    }
+                    CompletableFuture<Void> applied = new CompletableFuture<>();
+                    core.applied().when(index.getAsLong(), applied);
+                    return applied;
+                });
+    }
+
     /** Proposes a change of the membership; completes when it is applied here. */
     public CompletableFuture<Void> configure(ConfChangeType type, long member, byte[] context) {
         if (core.isStopped()) {

@@ -109,10 +109,14 @@ public final class PeerHttpClient {
     }
 
     /** Posts a protobuf message that may arrive twice. */
-    public CompletableFuture<Response> postRepeatable(URI url, byte[] body, int timeoutMillis) {
-        Consumer<HttpHeaders> type =
-                headers -> headers.set(HttpHeaderNames.CONTENT_TYPE, "application/protobuf");
-        return send(new Request(HttpMethod.POST, url, type, body, timeoutMillis, true));
+    public CompletableFuture<Response> postRepeatable(
+            URI url, Map<String, String> headers, byte[] body, int timeoutMillis) {
+        Consumer<HttpHeaders> all =
+                sent -> {
+                    sent.set(HttpHeaderNames.CONTENT_TYPE, "application/protobuf");
+                    headers.forEach(sent::set);
+                };
+        return send(new Request(HttpMethod.POST, url, all, body, timeoutMillis, true));
     }
 
     private Deque<PeerConnection> kept(URI url) {

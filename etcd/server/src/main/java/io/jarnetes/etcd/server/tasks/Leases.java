@@ -13,14 +13,20 @@ import io.jarnetes.etcd.proto.etcdserverpb.LeaseTimeToLiveRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseTimeToLiveResponse;
 import io.jarnetes.etcd.proto.leasepb.LeaseInternalRequest;
 import io.jarnetes.etcd.proto.leasepb.LeaseInternalResponse;
+import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.server.apply.ServerError;
 import io.jarnetes.etcd.server.apply.ServerException;
 import io.jarnetes.etcd.server.member.EtcdMember;
+import io.jarnetes.etcd.server.member.RaftStatus;
+import io.jarnetes.etcd.server.peer.protocol.PeerHeaders;
 import io.jarnetes.etcd.storage.lease.Lease;
 import io.jarnetes.etcd.storage.lease.LeaseException;
 import io.jarnetes.etcd.storage.lease.Lessor;
 import io.jarnetes.etcd.storage.membership.Member;
+import io.netty.handler.codec.http.HttpHeaders;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
@@ -34,6 +40,7 @@ import java.util.function.Supplier;
 public final class Leases {
     private static final String RENEW_PATH = "/leases";
     private static final String ASK_PATH = "/leases/internal";
+    private static final String TERM_HEADER = "X-Jarnetes-Term";
     private static final long RETRY_MILLIS = 50;
     private static final int NOT_FOUND = 404;
 
@@ -52,10 +59,21 @@ public final class Leases {
 
     /**
      * Renews a lease as the leader. A linearizable read first confirms that this member still
-     * leads.
+     * leads; concurrent renewals share it. Upstream's leader confirms that only after a stall, so
+     * one that is cut off goes on renewing leases which its successor may have revoked.
      */
-    public CompletableFuture<Long> renewHere(long id) {
+    private CompletableFuture<Long> renewHere(long id) {
         return member.linearizable().thenCompose(v -> renewOrWait(id));
+    }
+
+    /** Renews a lease for the follower that has sent these headers. Upstream's name no term. */
+    public CompletableFuture<Long> renewFor(HttpHeaders headers, long id) {
+        OptionalLong follower = PeerHeaders.id(headers.get(PeerHeaders.SERVER_FROM));
+        OptionalLong term = PeerHeaders.id(headers.get(TERM_HEADER));
+        return follower.isEmpty() || term.isEmpty()
+                ? renewHere(id)
+                : member.linearizable(follower.getAsLong(), term.getAsLong())
+                        .thenCompose(v -> renewOrWait(id));
     }
 
     /**
@@ -151,11 +169,18 @@ public final class Leases {
     }
 
     private CompletableFuture<byte[]> askLeader(String path, byte[] body) {
-        Member leader = member.stores().cluster().member(member.raft().lead());
+        RaftStatus now = member.raft();
+        Member leader = member.stores().cluster().member(now.lead());
         if (leader == null || leader.peerUrls().isEmpty()) {
             return CompletableFuture.failedFuture(ServerError.NO_LEADER.exception());
         }
-        return peers.askAboutLease(leader, path, body)
+        Map<String, String> headers =
+                Map.of(
+                        PeerHeaders.SERVER_FROM,
+                        Ids.hex(member.memberId()),
+                        TERM_HEADER,
+                        Long.toHexString(now.term()));
+        return peers.askAboutLease(leader, path, headers, body)
                 .thenApply(answer -> {
                     if (answer.status() == NOT_FOUND) {
                         throw ServerError.LEASE_NOT_FOUND.exception();

@@ -82,13 +82,13 @@ public final class PeerClient implements RemoteCluster {
      * These requests come in thousands, and repeating one does no harm, so they share connections.
      */
     CompletableFuture<PeerHttpClient.Response> askAboutLease(
-            Member leader, String path, byte[] body) {
+            Member leader, String path, Map<String, String> headers, byte[] body) {
         return atAnyUrl(
                 leader,
                 url -> {
                     URI target = at(url, path);
                     return lanes.computeIfAbsent(url, u -> new RequestLane())
-                            .send(() -> http.postRepeatable(target, body, TIMEOUT_MILLIS));
+                            .send(() -> http.postRepeatable(target, headers, body, TIMEOUT_MILLIS));
                 });
     }
 

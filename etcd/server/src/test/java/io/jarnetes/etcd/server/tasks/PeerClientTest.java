@@ -9,6 +9,7 @@ import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.tests.support.TestPorts;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -70,7 +71,9 @@ class PeerClientTest {
         try {
             Member leader = new Member(1, "leader", urls, List.of(), false);
             var answers =
-                    Stream.generate(() -> questions.askAboutLease(leader, "/leases", new byte[0]))
+                    Stream.generate(() ->
+                                    questions.askAboutLease(
+                                            leader, "/leases", Map.of(), new byte[0]))
                             .limit(100)
                             .toList();
             assertThat(answers).allMatch(answer -> answer.join().status() == 200);
