@@ -7,6 +7,7 @@ import io.jarnetes.kubeclient.http.ClientRequest;
 import io.jarnetes.kubeclient.http.ClientResponse;
 import io.jarnetes.kubeclient.http.HttpStream;
 import io.jarnetes.kubeclient.http.Transport;
+import io.jarnetes.kubeclient.http.WriteLoad;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
@@ -64,12 +65,20 @@ public final class ApiClient implements AutoCloseable {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
+    private enum Use {
+        /** Closes the connection. */
+        OWNER,
+        DERIVED,
+        /** Its writes don't count in the {@link WriteLoad}, or Events would wait for each other. */
+        EVENTS
+    }
+
     private final Transport http;
     private final Login login;
     private final String userAgent;
     private final Duration timeout;
     private final RestClientMetrics metrics;
-    private final boolean owner;
+    private final Use use;
     private final Semaphore turns = new Semaphore(MAX_IN_FLIGHT, true);
 
     private ApiClient(
@@ -78,13 +87,13 @@ public final class ApiClient implements AutoCloseable {
             String userAgent,
             Duration timeout,
             RestClientMetrics metrics,
-            boolean owner) {
+            Use use) {
         this.http = http;
         this.login = login;
         this.userAgent = userAgent;
         this.timeout = timeout;
         this.metrics = metrics;
-        this.owner = owner;
+        this.use = use;
     }
 
     /**
@@ -114,7 +123,7 @@ public final class ApiClient implements AutoCloseable {
         Transport http =
                 new Transport(config, CONNECT_TIMEOUT, ClientTls.of(config, credentials), loop);
         RestClientMetrics requests = new RestClientMetrics(metrics, http.authority());
-        return new ApiClient(http, credentials, userAgent, REQUEST_TIMEOUT, requests, true);
+        return new ApiClient(http, credentials, userAgent, REQUEST_TIMEOUT, requests, Use.OWNER);
     }
 
     /**
@@ -123,22 +132,26 @@ public final class ApiClient implements AutoCloseable {
      * does nothing.
      */
     public ApiClient withToken(Supplier<String> bearer, String agent) {
-        return new ApiClient(http, Login.bearer(bearer), agent, timeout, metrics, false);
+        return new ApiClient(http, Login.bearer(bearer), agent, timeout, metrics, Use.DERIVED);
     }
 
     /** The same client with another time limit for requests other than watches. */
     public ApiClient withTimeout(Duration limit) {
-        return new ApiClient(http, login, userAgent, limit, metrics, false);
+        return new ApiClient(http, login, userAgent, limit, metrics, Use.DERIVED);
     }
 
     /** The same client, whose requests don't wait behind this one's. */
     public ApiClient withOwnLimit() {
-        return new ApiClient(http, login, userAgent, timeout, metrics, false);
+        return new ApiClient(http, login, userAgent, timeout, metrics, Use.DERIVED);
+    }
+
+    ApiClient forEvents() {
+        return new ApiClient(http, login, userAgent, timeout, metrics, Use.EVENTS);
     }
 
     /** The same user with another name in managed fields. */
     public ApiClient withUserAgent(String agent) {
-        return new ApiClient(http, login, agent, timeout, metrics, false);
+        return new ApiClient(http, login, agent, timeout, metrics, Use.DERIVED);
     }
 
     /**
@@ -349,11 +362,18 @@ public final class ApiClient implements AutoCloseable {
         // The wait for a turn counts, as the wait for client-go's rate limiter does.
         long start = System.nanoTime();
         awaitTurn();
+        boolean counts = !method.equals("GET") && use != Use.EVENTS;
+        if (counts) {
+            writes().begin();
+        }
         try {
             response = ApiResponses.await(http.send(request), method + " " + path, timeout);
             code = response.code();
         } finally {
             turns.release();
+            if (counts) {
+                writes().end();
+            }
             metrics.ended(method, code, start);
         }
         login.answered(response.code());
@@ -376,6 +396,10 @@ public final class ApiClient implements AutoCloseable {
         return new ClientRequest(method, path, List.copyOf(headers), body);
     }
 
+    WriteLoad writes() {
+        return http.writes();
+    }
+
     private void awaitTurn() {
         try {
             turns.acquire();
@@ -388,7 +412,7 @@ public final class ApiClient implements AutoCloseable {
     /** Closes the connection, which also ends all watches. */
     @Override
     public void close() {
-        if (owner) {
+        if (use == Use.OWNER) {
             http.close();
         }
     }

@@ -3,21 +3,29 @@ package io.jarnetes.kubeclient;
 import io.jarnetes.base.MonotonicClock;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.kubeclient.http.WriteLoad;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.parts.ObjectReference;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.locks.LockSupport;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes Events about objects in the background, without a guarantee: when a queue of {@value
  * #QUEUE_LENGTH} is full, or the server refuses, an event is lost. For an event that occurs again,
  * only the count of the existing one increases ({@link EventCorrelator}).
+ *
+ * <p>Most writes of a new Pod are Events, and nothing depends on them. So they wait while the
+ * program has a backlog of other writes ({@link WriteLoad}), and keep the time at which they
+ * occurred. The wait ends for a warning, after half a minute, and when the queue is half full.
  */
 public final class EventRecorder implements AutoCloseable {
 
@@ -29,10 +37,27 @@ public final class EventRecorder implements AutoCloseable {
         EVENTS_V1
     }
 
-    private static final int QUEUE_LENGTH = 1000;
+    /** The half that waiting never fills is as long as client-go's queue. */
+    private static final int QUEUE_LENGTH = 2000;
+
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+
+    /** How long after a backlog {@link #close} still gives its Events time. */
+    private static final Duration LAST_CHANCE = Duration.ofSeconds(5);
+
+    private static final Duration CLOSE_POLL = Duration.ofMillis(10);
 
     private record Occurrence(
-            ObjectNode regarding, String type, String reason, String action, String message) {}
+            ObjectNode regarding,
+            String type,
+            String reason,
+            String action,
+            String message,
+            Instant time) {
+        boolean urgent() {
+            return !type.equals("Normal");
+        }
+    }
 
     /** All events about one object go to the same writer, which keeps them in order. */
     private record Writer(BlockingQueue<Occurrence> queue, Thread thread) {}
@@ -47,6 +72,7 @@ public final class EventRecorder implements AutoCloseable {
     private final Supervisor supervisor;
     private final Tasks unwritten;
     private final List<Writer> writers = new ArrayList<>();
+    private volatile boolean closing;
 
     /**
      * @param component who reports, such as {@code deployment-controller}
@@ -61,7 +87,7 @@ public final class EventRecorder implements AutoCloseable {
             Clock clock,
             Log log,
             Supervisor supervisor) {
-        this.client = client;
+        this.client = client.forEvents();
         this.style = style;
         this.component = component;
         this.host = host;
@@ -97,7 +123,8 @@ public final class EventRecorder implements AutoCloseable {
         int hash = Trees.text(regarding, "name").hashCode();
         Writer writer = writers.get(Math.floorMod(hash, writers.size()));
         unwritten.begin();
-        if (!writer.queue.offer(new Occurrence(regarding, type, reason, action, message))) {
+        if (!writer.queue.offer(
+                new Occurrence(regarding, type, reason, action, message, clock.instant()))) {
             unwritten.end();
             log.debug(
                     "Event dropped, because the queue is full",
@@ -126,12 +153,25 @@ public final class EventRecorder implements AutoCloseable {
     private void write(BlockingQueue<Occurrence> queue) {
         try {
             while (true) {
-                one(queue.take());
+                Occurrence next = queue.take();
+                while (mayWait(next, queue)) {
+                    Thread.sleep(WriteLoad.GAP);
+                }
+                one(next);
                 unwritten.end();
             }
         } catch (InterruptedException | StoppedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private boolean mayWait(Occurrence next, BlockingQueue<Occurrence> behind) {
+        return client.writes().busyWithin(WriteLoad.GAP)
+                && !closing
+                && !next.urgent()
+                && Duration.between(next.time(), clock.instant()).abs().compareTo(LONGEST_WAIT) < 0
+                && behind.size() < QUEUE_LENGTH / 2
+                && behind.stream().noneMatch(Occurrence::urgent);
     }
 
     private void one(Occurrence occurrence) {
@@ -170,7 +210,7 @@ public final class EventRecorder implements AutoCloseable {
                         ApiClient.Patch.STRATEGIC,
                         Json.of(
                                 "count", decision.count(),
-                                "lastTimestamp", KubeObject.time(clock.instant()),
+                                "lastTimestamp", KubeObject.time(occurrence.time()),
                                 "message", decision.message()));
             } else {
                 client.patch(
@@ -181,7 +221,7 @@ public final class EventRecorder implements AutoCloseable {
                                 Json.of(
                                         "count", decision.count(),
                                         "lastObservedTime",
-                                                KubeObject.microTime(clock.instant()))));
+                                                KubeObject.microTime(occurrence.time()))));
             }
             return true;
         } catch (ApiException e) {
@@ -206,7 +246,7 @@ public final class EventRecorder implements AutoCloseable {
     }
 
     private ObjectNode core(Occurrence occurrence, String message) {
-        String now = KubeObject.time(clock.instant());
+        String now = KubeObject.time(occurrence.time());
         ObjectNode source = Json.of("component", component);
         Trees.putUnlessEmpty(source, "host", host);
         return Json.of(
@@ -224,7 +264,7 @@ public final class EventRecorder implements AutoCloseable {
 
     private ObjectNode v1(Occurrence occurrence, String message) {
         return Json.of(
-                "eventTime", KubeObject.microTime(clock.instant()),
+                "eventTime", KubeObject.microTime(occurrence.time()),
                 "reportingController", component,
                 "reportingInstance", component + "-" + host,
                 "action", occurrence.action(),
@@ -241,14 +281,20 @@ public final class EventRecorder implements AutoCloseable {
 
     /** The object's name and the time in nanoseconds, in hexadecimal. */
     private String name(String about) {
-        java.time.Instant now = clock.instant();
+        Instant now = clock.instant();
         long nanos = now.getEpochSecond() * 1_000_000_000L + now.getNano();
         return about + "." + Long.toHexString(nanos);
     }
 
-    /** Closes the recorder; events that aren't written yet are lost. */
+    /** Events that aren't written yet are lost, but those that had to wait get a few seconds. */
     @Override
     public void close() {
+        closing = true;
+        while (unwritten.state().busy()
+                && client.writes().busyWithin(LAST_CHANCE)
+                && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(CLOSE_POLL.toNanos());
+        }
         supervisor.untrack(unwritten);
         writers.forEach(writer -> writer.thread.interrupt());
     }

@@ -16,6 +16,12 @@ public final class ClientLoop {
 
     private @Nullable EventLoopGroup group;
     private int users;
+    private final WriteLoad writes = new WriteLoad();
+
+    /** The writes of all its clients. */
+    public WriteLoad writes() {
+        return writes;
+    }
 
     /** Counts another user, who must call {@link #release} once. */
     synchronized EventLoop acquire() {

@@ -95,6 +95,11 @@ public final class Transport implements AutoCloseable {
         this.dialer = new ChannelDialer(loop, connectLimit);
     }
 
+    /** The writes of all clients that share its network thread. */
+    public WriteLoad writes() {
+        return shared.writes();
+    }
+
     /** The server's host and port, as its URL has them. */
     public String authority() {
         return authority;

@@ -1,0 +1,87 @@
+package io.jarnetes.kubeclient;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.jarnetes.base.log.Log;
+import io.jarnetes.kubeclient.http.WriteLoad;
+import io.jarnetes.kubemodel.Json;
+import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.tests.support.Eventually;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Events wait behind a backlog of other writes, and none is lost by that. */
+class WaitingEventsTest {
+    @AutoClose private final FakeCluster cluster = new FakeCluster(1, List.of());
+    @AutoClose private final ApiClient client = cluster.server().client();
+    private final ManualClock clock = new ManualClock(FakeCluster.START);
+
+    @AutoClose
+    private final EventRecorder events =
+            new EventRecorder(
+                    client,
+                    EventRecorder.Style.CORE,
+                    "kubelet",
+                    "",
+                    clock,
+                    Log.none(),
+                    cluster.supervisor());
+
+    @BeforeEach
+    void beginBacklog() {
+        for (int i = 0; i < WriteLoad.BUSY_WRITES; i++) {
+            client.writes().begin();
+        }
+    }
+
+    private void record(String pod, String type) {
+        events.record(Json.of("name", pod), type, "Reason", "", "");
+    }
+
+    private List<KubeObject> stored() {
+        return cluster.store().list(Resource.EVENTS, "default");
+    }
+
+    @Test
+    void anEventWaitsAtMostHalfAMinuteAndKeepsItsTime() {
+        record("web", "Normal");
+        clock.advance(Duration.ofSeconds(30));
+        cluster.settle();
+        assertThat(stored())
+                .singleElement()
+                .satisfies(event ->
+                        assertThat(event.text("lastTimestamp"))
+                                .isEqualTo(KubeObject.time(FakeCluster.START)));
+    }
+
+    @Test
+    void aWarningEndsTheWaitOfTheEventsBeforeIt() {
+        record("first", "Normal");
+        record("second", "Warning");
+        cluster.settle();
+        assertThat(stored()).hasSize(2);
+    }
+
+    @Test
+    void halfOfTheQueueWaitsUntilTheBacklogIsOver() {
+        int count = 1_100;
+        for (int i = 0; i < count; i++) {
+            record("web-" + i, "Normal");
+        }
+        Eventually.until("the Events beyond half of the queue", () -> stored().size() >= 100);
+        assertThat(stored()).hasSize(100);
+        client.writes().end();
+        cluster.settle();
+        assertThat(stored()).hasSize(count);
+    }
+
+    @Test
+    void waitingEventsAreWrittenAtAStop() {
+        record("web", "Normal");
+        events.close();
+        assertThat(stored()).hasSize(1);
+    }
+}
