@@ -144,7 +144,12 @@ public final class Snapshots implements AutoCloseable {
                 if (rewrites.persistent(Restoration.keys(operations))) {
                     break;
                 }
+                long writing = System.nanoTime();
                 revision = Math.max(now.header().revision(), write(operations));
+                // Many writes take long on an idle machine too, so only one counts as a sign of
+                // load.
+                long took = System.nanoTime() - writing;
+                asked += took - took / Math.max(1, operations.size());
                 activities.awaitInformers();
             }
             settled = settledAfter(revision, asked);
