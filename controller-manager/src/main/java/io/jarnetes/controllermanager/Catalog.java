@@ -38,7 +38,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** All controllers of this program, in the order in which they start. */
+/** All controllers of this program. */
 final class Catalog {
 
     /**
@@ -55,6 +55,11 @@ final class Catalog {
          */
         boolean first() {
             return name.equals("serviceaccount-controller");
+        }
+
+        /** Whether the Pods of a Deployment can't run without it. */
+        boolean forDeployments() {
+            return first() || FOR_DEPLOYMENTS.contains(alias);
         }
     }
 
@@ -83,6 +88,9 @@ final class Catalog {
                     "resourcepoolstatusrequest-controller",
                     "storageversion-garbage-collector-controller",
                     "storage-version-gc");
+
+    private static final Set<String> FOR_DEPLOYMENTS =
+            Set.of("deployment", "replicaset", "nodelifecycle", "root-ca-cert-publisher");
 
     private Catalog() {}
 

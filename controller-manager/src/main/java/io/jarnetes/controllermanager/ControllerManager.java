@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -227,8 +228,18 @@ public final class ControllerManager implements AutoCloseable {
     }
 
     private void startControllers() throws InterruptedException {
+        start(Catalog.Entry::forDeployments);
+        Thread.sleep(config.headStart());
+        start(entry -> !entry.forDeployments());
+        if (accounts != null) {
+            Informer known = informers.of(Resource.SERVICE_ACCOUNTS);
+            context.afterFirstRound(() -> makeAccounts(accounts, known));
+        }
+    }
+
+    private void start(Predicate<Catalog.Entry> which) throws InterruptedException {
         for (Catalog.Entry entry : Catalog.entries()) {
-            if (enabled(entry, config)) {
+            if (which.test(entry) && enabled(entry, config)) {
                 synchronized (controllers) {
                     if (closed) {
                         return;
@@ -241,10 +252,6 @@ public final class ControllerManager implements AutoCloseable {
                 }
                 Thread.sleep(config.settings().get(Tunable.START_INTERVAL));
             }
-        }
-        if (accounts != null) {
-            Informer known = informers.of(Resource.SERVICE_ACCOUNTS);
-            context.afterFirstRound(() -> makeAccounts(accounts, known));
         }
     }
 

@@ -4,6 +4,7 @@ import io.jarnetes.controllermanager.framework.Settings;
 import io.jarnetes.kubeclient.component.LeaderElector;
 import io.jarnetes.kubeclient.component.ServingConfig;
 import io.jarnetes.net.kubeconfig.KubeConfig;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param useServiceAccountCredentials whether each controller acts as its own service account
  * @param serving health and metrics over HTTPS; null for none
  * @param settings the flags of single controllers, such as the autoscaler
+ * @param headStart how long the controllers that Deployments need run before the others start
  */
 public record ControllerManagerConfig(
         KubeConfig kubeconfig,
@@ -23,7 +25,8 @@ public record ControllerManagerConfig(
         List<String> controllers,
         boolean useServiceAccountCredentials,
         @Nullable ServingConfig serving,
-        Settings settings) {
+        Settings settings,
+        Duration headStart) {
 
     public ControllerManagerConfig {
         controllers = List.copyOf(controllers);

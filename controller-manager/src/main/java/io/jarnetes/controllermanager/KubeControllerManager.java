@@ -41,7 +41,19 @@ public final class KubeControllerManager implements Program {
                     "cluster-signing-legacy-unknown",
                     "kubernetes.io/legacy-unknown");
 
+    private final Duration headStart;
     private volatile Supplier<List<Activity>> activities = List::of;
+
+    public KubeControllerManager() {
+        this(Duration.ZERO);
+    }
+
+    /**
+     * @param headStart see {@link ControllerManagerConfig}
+     */
+    public KubeControllerManager(Duration headStart) {
+        this.headStart = headStart;
+    }
 
     @Override
     public String name() {
@@ -69,7 +81,7 @@ public final class KubeControllerManager implements Program {
                                 + unknown.iterator().next()
                                 + "\" is not in the list of known controllers");
             }
-            return run(options.config(invocation.env(), log), log, invocation);
+            return run(options.config(invocation.env(), headStart, log), log, invocation);
         } catch (IOException e) {
             log.error("command failed", "err", e.getMessage());
             return 1;
@@ -204,7 +216,8 @@ public final class KubeControllerManager implements Program {
             return flags.string(name, "", usage + " (PEM)");
         }
 
-        ControllerManagerConfig config(Map<String, String> env, Log log) throws IOException {
+        ControllerManagerConfig config(Map<String, String> env, Duration headStart, Log log)
+                throws IOException {
             KubeConfig kubeConfig = common.kubeConfig("", env, log);
             String authority = ComponentFlags.readOptional(rootCa.get());
             return new ControllerManagerConfig(
@@ -222,7 +235,8 @@ public final class KubeControllerManager implements Program {
                             grace.get(),
                             terminated.get(),
                             tuned(),
-                            signers()));
+                            signers()),
+                    headStart);
         }
 
         private Map<String, Object> tuned() throws IOException {

@@ -61,9 +61,10 @@ class KubeControllerManagerTest {
                     new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
             var status =
                     threads.submit(() ->
-                            new KubeControllerManager()
+                            new KubeControllerManager(Duration.ofHours(1))
                                     .run(new Invocation(args, Map.of(), out, out, stop)));
             try {
+                // Pods mount this ConfigMap, so its controller is among those with the head start.
                 Eventually.until(
                         "the ConfigMap",
                         () -> !world.gone(Resource.CONFIG_MAPS, "kube-root-ca.crt"));

@@ -3,6 +3,7 @@ package io.jarnetes.launcher;
 import io.jarnetes.apiserver.server.KubeApiserver;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
+import io.jarnetes.controllermanager.KubeControllerManager;
 import io.jarnetes.launcher.components.CommandLines;
 import io.jarnetes.launcher.components.Component;
 import io.jarnetes.launcher.components.Components;
@@ -209,6 +210,7 @@ public final class ControlPlane implements AutoCloseable {
         Map<String, Supplier<Program>> programs = Programs.all();
         programs.put("etcd", () -> member(line.component()));
         programs.put("kube-apiserver", () -> new KubeApiserver(members.tap()));
+        programs.put("kube-controller-manager", () -> new KubeControllerManager(headStart()));
         workers.program(line.component())
                 .ifPresent(worker -> programs.put(worker.name(), () -> worker));
         Supplier<Program> program = programs.get(line.program());
@@ -221,6 +223,12 @@ public final class ControlPlane implements AutoCloseable {
                 Component.start(switches.current(line), started, directory.logs(), time);
         component.ended().whenComplete((_, _) -> running.remove(started));
         return component;
+    }
+
+    /** A test's first snapshot waits for all controllers, and workers need several to join. */
+    private Duration headStart() {
+        boolean needsAll = options.temporary() || options.workers().enabled();
+        return needsAll || components.isOperating() ? Duration.ZERO : Duration.ofSeconds(1);
     }
 
     /** The user may have replaced the data of a member while it was stopped. */
@@ -281,7 +289,7 @@ public final class ControlPlane implements AutoCloseable {
             // A temporary control plane makes the key only when its kubeconfig is asked for, so
             // that it doesn't take CPU time from the first test.
             if (!options.temporary()) {
-                administratorKey.replace();
+                administratorKey.replaceSoon();
             }
         }
     }

@@ -86,6 +86,9 @@ public final class Launcher {
         setUnlessGiven("io.netty.jfr.enabled", "false");
         // The search for leaks wraps some buffers, which makes every access to a buffer slower.
         setUnlessGiven("io.netty.leakDetection.level", "disabled");
+        // Before the first handshake with the JDK's engine, it puts a sample key into a key store,
+        // with 10,000 rounds of hashing each way. No key store of ours protects anything.
+        setUnlessGiven("keystore.pkcs12.keyPbeIterationCount", "1");
     }
 
     private static void setUnlessGiven(String property, String value) {

@@ -3,16 +3,10 @@ package io.jarnetes.etcd.server.apply;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
 import java.util.Arrays;
-import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Upstream's names for the kinds of requests, in its metrics of apply times. */
 public final class RequestKinds {
-    private static final Map<String, String> NAMES =
-            InternalRaftRequest.getDescriptor().getFields().stream()
-                    .map(FieldDescriptor::getName)
-                    .collect(Collectors.toUnmodifiableMap(Function.identity(), RequestKinds::name));
 
     private RequestKinds() {}
 
@@ -36,11 +30,20 @@ public final class RequestKinds {
         if (request.hasCompaction()) {
             return "Compaction";
         }
-        // This uses reflection, so it is only for the rarer kinds.
+        if (request.hasLeaseGrant()) {
+            return "LeaseGrant";
+        }
+        if (request.hasClusterMemberAttrSet()) {
+            return "ClusterMemberAttrSet";
+        }
+        if (request.hasClusterVersionSet()) {
+            return "ClusterVersionSet";
+        }
+        // Reflection is slow to start, so it is only for the kinds that a start doesn't have.
         for (FieldDescriptor field : request.getAllFields().keySet()) {
             String name = field.getName();
             if (!name.equals("header") && !name.equals("ID")) {
-                return NAMES.getOrDefault(name, name);
+                return name(name);
             }
         }
         return "Unknown";

@@ -83,7 +83,8 @@ final class OurCluster implements Settler.Server, AutoCloseable {
                                     List.of("*"),
                                     true,
                                     null,
-                                    settings),
+                                    settings,
+                                    Duration.ZERO),
                             time,
                             time.monotonic(),
                             log);
