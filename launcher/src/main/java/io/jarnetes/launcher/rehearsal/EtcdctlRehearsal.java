@@ -21,6 +21,7 @@ final class EtcdctlRehearsal {
             List.of(
                     List.of("put", "foo", "bar"),
                     List.of("get", "foo"),
+                    List.of("get", "foo", "--print-value-only"),
                     List.of("get", "", "--prefix", "--keys-only"),
                     List.of("get", "foo", "-w", "fields"),
                     List.of("del", "foo"),

@@ -42,7 +42,7 @@ final class UpRehearsal {
     private static final String NAME = "rehearsal";
     private static final int LEASES = 4;
 
-    /** Together often enough for the thresholds of {@code hack/lib/train}. */
+    /** With the start's own requests, enough to get the most used code of a request compiled. */
     private static final int RENEWALS = 200;
 
     private static final String DEPLOYMENT =
