@@ -58,7 +58,10 @@ final class ClusterBench {
                         Section.WRITES,
                         theirs.name(),
                         method,
-                        figures -> writes(new Pair(figures, "cluster.one", our, their)));
+                        figures -> {
+                            writes(new Pair(figures, "cluster.one", our, their));
+                            moreMemory(figures);
+                        });
                 run.measure(
                         Section.READS,
                         theirs.name(),
@@ -101,6 +104,16 @@ final class ClusterBench {
         pair.compare("put", Workload.put(), 1, 100, 1000);
         pair.compare("txn", Workload.txn(), 100);
         pair.compare("lease", Workload.lease(), 100);
+    }
+
+    /** Memory can be measured only once for each member, so the other rounds take new ones. */
+    private void moreMemory(Figures figures) throws IOException, InterruptedException {
+        for (int turn = 2; turn < 2 * rounds; turn++) {
+            boolean our = turn % 2 == 0;
+            try (Fleet member = start(run, our ? ours : theirs, 1)) {
+                figures.add("cluster.one.rss", "MiB", our, fill(member, our).rssMib);
+            }
+        }
     }
 
     private void reads(Pair pair) throws InterruptedException {

@@ -14,7 +14,10 @@ final class EtcdctlBench {
     static void run(Run run) throws IOException, InterruptedException {
         Contender etcd = run.programs().theirs("etcd");
         String ours = run.programs().cache().resolve("bin/etcdctl").toString();
-        String theirs = run.programs().upstream("etcdctl");
+        String theirs =
+                run.programs().against()
+                        ? run.programs().earlier().top().resolve("bin/etcdctl").toString()
+                        : run.programs().upstream("etcdctl");
         int rounds = run.rounds(20, 20);
         String method = "`etcdctl get foo`, until the process ends. Rounds: " + rounds + ".";
         run.measure(

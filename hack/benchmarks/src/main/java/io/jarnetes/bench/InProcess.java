@@ -43,7 +43,7 @@ final class InProcess {
                         .formatted(WRITERS, rounds, millis);
         run.measure(
                 Section.STORES,
-                run.programs().baseName(),
+                run.programs().base().name(),
                 method,
                 figures ->
                         onBothSides(run, figures, run.work().toString(), "" + rounds, "" + millis));
@@ -51,7 +51,7 @@ final class InProcess {
 
     static void compareIndex(Run run, Figures figures, Path db)
             throws IOException, InterruptedException {
-        onBothSides(run, figures.beside(run.programs().baseName()), db.toString());
+        onBothSides(run, figures.beside(run.programs().base().name()), db.toString());
     }
 
     private static void onBothSides(Run run, Figures figures, String... args)
@@ -61,7 +61,7 @@ final class InProcess {
         for (boolean our : List.of(true, false)) {
             List<String> command =
                     programs.running(
-                            java, our ? programs.jar() : programs.baseJar(), InProcess.class);
+                            java, our ? programs.jar() : programs.base().jar(), InProcess.class);
             Processes.output(Processes.plus(command, args))
                     .lines()
                     .filter(line -> line.startsWith("storage."))

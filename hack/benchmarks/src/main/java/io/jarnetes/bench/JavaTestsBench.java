@@ -29,7 +29,7 @@ final class JavaTestsBench {
     }
 
     void run() throws IOException, InterruptedException {
-        int rounds = run.rounds(7, 1);
+        int rounds = run.rounds(7, 3);
         String method =
                 """
                 JUnit in a new JVM, with one member of etcd, all controllers and two nodes. `first`
@@ -41,7 +41,7 @@ final class JavaTestsBench {
                         .formatted(rounds);
         run.measure(
                 Section.TESTING,
-                programs.baseName(),
+                programs.base().name(),
                 method,
                 figures -> {
                     Figures mock = figures.beside("Fabric8's mock");
@@ -55,8 +55,8 @@ final class JavaTestsBench {
                                 false,
                                 junit(
                                         "jarnetes",
-                                        programs.base().resolve("classes"),
-                                        programs.baseJar()));
+                                        programs.base().top().resolve("testing/target/classes"),
+                                        programs.base().jar()));
                         add(mock, "testing.mock.", true, ours);
                         add(mock, "testing.mock.", false, junit("mock", classes, programs.jar()));
                     }

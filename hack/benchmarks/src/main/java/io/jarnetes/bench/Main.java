@@ -135,6 +135,7 @@ final class Main {
     private static void measure(String area, Run run) throws IOException, InterruptedException {
         switch (area) {
             case "startup" -> StartupBench.run(run);
+            case "deployment" -> StartupBench.firstDeployment(run);
             case "idle" -> IdleBench.run(run);
             case "scheduler" -> new SchedulerBench(run).run();
             case "pods" -> PodsBench.run(run);
@@ -165,7 +166,9 @@ final class Main {
 
     private static Report report(Options options, Path module) throws IOException {
         String named = System.getenv().getOrDefault("RESULTS", "");
-        boolean trial = options.has("--smoke") || options.has("--objects");
+        boolean trial =
+                options.has("--smoke") || options.has("--objects") || options.has("--against");
+        String limits = options.has("--against") ? "against.tsv" : "targets.tsv";
         Path file = !named.isEmpty() ? Path.of(named) : trial ? null : module.resolve("RESULTS.md");
         String size =
                 options.size(
@@ -176,7 +179,7 @@ final class Main {
                         " This was a run with `--smoke`, whose figures mean nothing.");
         String conditions = Proc.machine() + "; " + LocalDate.now(ZoneOffset.UTC) + "." + size;
         return new Report(
-                Target.parse(Files.readString(module.resolve("targets.tsv"))),
+                Target.parse(Files.readString(module.resolve(limits))),
                 file,
                 conditions,
                 System.out);

@@ -74,6 +74,66 @@ final class NetworkBench {
                     measure(figures, true);
                     measure(figures, false);
                 });
+        if (run.wants(Section.RENEWALS)) {
+            renewals(run.programs().etcd36());
+        }
+    }
+
+    private void renewals(Contender theirs) throws IOException, InterruptedException {
+        String method =
+                """
+                Three members as above, without API servers. %d clients of the Go library renew
+                their leases for %,d ms to warm up. Rounds: %d of %,d ms.
+                """
+                        .formatted(GoLoad.CLIENTS, warmUpMillis, rounds, roundMillis);
+        run.measure(
+                Section.RENEWALS,
+                theirs.name(),
+                method,
+                figures -> {
+                    renewals(figures, program("etcd", true), true);
+                    renewals(figures, theirs, false);
+                });
+    }
+
+    private void renewals(Figures figures, Contender etcd, boolean our)
+            throws IOException, InterruptedException {
+        List<Integer> ports = FreePorts.take(2 * MEMBERS);
+        try (Machines machines = new Machines(run.programs(), ROUND_TRIP_MILLIS, byMachine(ports));
+                Fleet fleet = fleet(etcd, ports)) {
+            launch(fleet, machines);
+            Step step = etcdStep("network.renew", "renew", fleet);
+            step.clients.runFor(warmUpMillis);
+            for (int round = 0; round < rounds; round++) {
+                round(figures, our, step);
+            }
+        }
+    }
+
+    private Fleet fleet(Contender etcd, List<Integer> ports) throws IOException {
+        Path folder = Files.createTempDirectory(run.work(), "members");
+        return new Fleet(
+                etcd,
+                folder,
+                ports.subList(0, 2 * MEMBERS),
+                false,
+                run.loops(),
+                ClusterBench.FLAGS);
+    }
+
+    private static void launch(Fleet fleet, Machines machines)
+            throws IOException, InterruptedException {
+        for (int i = 0; i < MEMBERS; i++) {
+            fleet.launch(i, machines.on(i, fleet.contender()));
+        }
+        fleet.awaitPut();
+    }
+
+    private Step etcdStep(String name, String operation, Fleet fleet) {
+        return new Step(
+                name,
+                millis -> GoLoad.run(run, fleet, operation, GoLoad.CLIENTS, millis).sample(),
+                fleet.pids());
     }
 
     private Contender program(String name, boolean our) throws IOException, InterruptedException {
@@ -83,21 +143,10 @@ final class NetworkBench {
     private void measure(Figures figures, boolean our) throws IOException, InterruptedException {
         Contender etcd = program("etcd", our);
         List<Integer> ports = FreePorts.take(2 * MEMBERS + SERVERS);
-        Path folder = Files.createTempDirectory(run.work(), "members");
         try (Machines machines = new Machines(run.programs(), ROUND_TRIP_MILLIS, byMachine(ports));
-                Fleet fleet =
-                        new Fleet(
-                                etcd,
-                                folder,
-                                ports.subList(0, 2 * MEMBERS),
-                                false,
-                                run.loops(),
-                                ClusterBench.FLAGS);
+                Fleet fleet = fleet(etcd, ports);
                 ApiServers api = new ApiServers(run, fleet.endpoints(), fleet::cpuMicros)) {
-            for (int i = 0; i < MEMBERS; i++) {
-                fleet.launch(i, machines.on(i, etcd));
-            }
-            fleet.awaitPut();
+            launch(fleet, machines);
             for (int i = 0; i < SERVERS; i++) {
                 api.start(
                         machines.on(MEMBERS + i, program("kube-apiserver", our)),
@@ -122,9 +171,7 @@ final class NetworkBench {
     private List<Step> steps(Fleet fleet, ApiServers api) {
         List<Step> steps = new ArrayList<>();
         for (String operation : List.of("put", "get", "renew")) {
-            Clients clients =
-                    millis -> GoLoad.run(run, fleet, operation, GoLoad.CLIENTS, millis).sample();
-            steps.add(new Step("network.etcd." + operation, clients, fleet.pids()));
+            steps.add(etcdStep("network.etcd." + operation, operation, fleet));
         }
         List<Long> all = Stream.concat(fleet.pids().stream(), api.pids().stream()).toList();
         steps.add(new Step("network.api.create", api::create, all));

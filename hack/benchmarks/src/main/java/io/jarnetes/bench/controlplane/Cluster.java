@@ -1,5 +1,6 @@
 package io.jarnetes.bench.controlplane;
 
+import io.jarnetes.bench.measure.Contender;
 import io.jarnetes.bench.measure.Proc;
 import io.jarnetes.bench.measure.Processes;
 import io.jarnetes.bench.measure.Progress;
@@ -43,8 +44,8 @@ abstract sealed class Cluster implements AutoCloseable
 
     static Cluster in(Path folder, Run run, boolean our, int members, int nodes)
             throws IOException {
-        return our
-                ? new OurCluster(run, folder, members, nodes)
+        return our || run.programs().against()
+                ? new OurCluster(run, folder, our, members, nodes)
                 : new UpstreamCluster(run, folder, members, nodes);
     }
 
@@ -52,7 +53,7 @@ abstract sealed class Cluster implements AutoCloseable
         return in(Files.createTempDirectory(run.work(), "cluster"), run, our, members, nodes);
     }
 
-    /** The name of upstream's side. */
+    /** The name of the other side. */
     static String peer(Run run) throws IOException, InterruptedException {
         return run.programs().theirs("kube-apiserver").name();
     }
@@ -60,13 +61,18 @@ abstract sealed class Cluster implements AutoCloseable
     /** Starts everything, and returns the milliseconds until it was ready. */
     abstract double start() throws IOException, InterruptedException;
 
-    final boolean our() {
+    /** False for the other side of a figure. */
+    boolean our() {
         return !(this instanceof UpstreamCluster);
     }
 
     final List<String> up() {
+        return up(run.programs().ours("up"));
+    }
+
+    final List<String> up(Contender program) {
         return Processes.plus(
-                run.programs().ours("up").command(),
+                program.command(),
                 "--data-dir=" + folder.resolve("data"),
                 "--ephemeral-ports",
                 "--members=" + members,

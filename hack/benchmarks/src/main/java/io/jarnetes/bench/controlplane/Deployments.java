@@ -14,7 +14,7 @@ record Deployments(int step) {
             throws IOException, InterruptedException {
         Progress.say(
                 "%s: %d Pods on %d nodes"
-                        .formatted(cluster.our() ? "ours" : "upstream", count, cluster.nodes));
+                        .formatted(cluster.our() ? "ours" : "theirs", count, cluster.nodes));
         double before = cluster.cpuMillis();
         for (int i = 0; i < count / step; i++) {
             cluster.kubectl(

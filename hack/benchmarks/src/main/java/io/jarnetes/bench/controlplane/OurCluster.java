@@ -7,14 +7,26 @@ import java.nio.file.Path;
 
 /** {@code up}: everything in one process. */
 final class OurCluster extends Cluster {
-    OurCluster(Run run, Path folder, int members, int nodes) throws IOException {
+    private final boolean our;
+
+    /**
+     * @param our false for the earlier commit
+     */
+    OurCluster(Run run, Path folder, boolean our, int members, int nodes) throws IOException {
         super(run, folder, members, nodes);
+        this.our = our;
+    }
+
+    @Override
+    boolean our() {
+        return our;
     }
 
     @Override
     double start() throws IOException, InterruptedException {
         long began = System.nanoTime();
-        awaitLine(spawn("up", up()), "\nready in");
+        awaitLine(
+                spawn("up", our ? up() : up(run.programs().earlier().program("up"))), "\nready in");
         return Processes.millisSince(began);
     }
 }

@@ -25,6 +25,8 @@ public final class Options {
 
               --check              exit with 1 if a ratio misses its limit in targets.tsv; a failed
                                    measurement always exits with 2
+              --against COMMIT     compare start, memory, puts, Pods and etcdctl with a commit instead of upstream,
+                                   in a short run; the limits are in against.tsv, and RESULTS.md stays unchanged
               --short              fewer and shorter rounds, and at most eight minutes for each area
               --smoke              a tiny trial run that leaves RESULTS.md unchanged
               --prepare            only build, train, download and create the data; use it before --short
@@ -41,6 +43,9 @@ public final class Options {
 
             areas:\
             """;
+
+    private static final List<Section> AGAINST =
+            List.of(Section.DEPLOYMENT, Section.PODS, Section.ETCDCTL, Section.WRITES);
 
     private final List<Section> sections;
     private final Set<String> switches = new HashSet<>();
@@ -64,14 +69,24 @@ public final class Options {
                         "--minutes",
                         "--rate" ->
                         numbers.put(word, parseNumber(word, value(word, words)));
+                case "--against" -> {
+                    // The script builds the commit.
+                    var _ = value(word, words);
+                    switches.addAll(List.of(word, "--short"));
+                }
                 case "--peer" -> peer = executable(value(word, words));
                 default -> names.add(word);
             }
         }
+        require(
+                !has("--against") || names.isEmpty(),
+                "--against chooses its areas itself, and takes no " + String.join(" ", names));
         sections =
-                names.isEmpty() && !switches.isEmpty()
-                        ? Stream.of(Section.values()).filter(Section::byDefault).toList()
-                        : choose(names);
+                has("--against")
+                        ? AGAINST
+                        : names.isEmpty() && !switches.isEmpty()
+                                ? Stream.of(Section.values()).filter(Section::byDefault).toList()
+                                : choose(names);
     }
 
     private static List<Section> choose(List<String> names) {

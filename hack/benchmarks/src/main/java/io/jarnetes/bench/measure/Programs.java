@@ -10,12 +10,36 @@ import java.util.stream.Stream;
  * The programs that hack/bench has built or downloaded.
  *
  * @param top the repository
- * @param base the folder with the base commit's jar, and the classes of its library for Java tests
+ * @param base the other side of figures for which upstream has no program
+ * @param earlier the other side of the first Deployment
+ * @param against whether that is the other side of everything, instead of upstream
  * @param apiserver upstream's
  */
-public record Programs(Path top, Path jar, Path peers, Path base, String baseName, Path apiserver) {
+public record Programs(
+        Path top,
+        Path jar,
+        Path peers,
+        Commit base,
+        Commit earlier,
+        boolean against,
+        Path apiserver) {
     public static final String JAVA = System.getProperty("java.home") + "/bin/java";
     private static final String KUBERNETES = "kubernetes/usr/bin/";
+
+    /** A commit that was built in a folder of its own. */
+    public record Commit(String name, Path top) {
+        private static Commit of(String property) {
+            return new Commit("commit " + System.getProperty(property + ".commit"), path(property));
+        }
+
+        public Path jar() {
+            return top.resolve("launcher/target/jarnetes.jar");
+        }
+
+        public Contender program(String program) {
+            return new Contender(name, List.of(top.resolve("bin/jarnetes").toString(), program));
+        }
+    }
 
     /** Reads the system properties that hack/bench sets. */
     public static Programs of(Options options) {
@@ -24,8 +48,9 @@ public record Programs(Path top, Path jar, Path peers, Path base, String baseNam
                 path("bench.top"),
                 path("bench.jar"),
                 peers,
-                path("bench.base"),
-                "commit " + System.getProperty("bench.commit"),
+                Commit.of("bench.base"),
+                Commit.of("bench.earlier"),
+                options.has("--against"),
                 options.peer().orElse(peers.resolve(KUBERNETES + "kube-apiserver")));
     }
 
@@ -37,10 +62,6 @@ public record Programs(Path top, Path jar, Path peers, Path base, String baseNam
     /** Keeps data that takes long to create. */
     public Path cache() {
         return top.resolve(".cache/bench");
-    }
-
-    public Path baseJar() {
-        return base.resolve("jarnetes.jar");
     }
 
     /** One of our programs, through a launcher like those of hack/install. */
@@ -86,10 +107,17 @@ public record Programs(Path top, Path jar, Path peers, Path base, String baseNam
         return path.toString();
     }
 
-    /** One of upstream's servers, named by the version that it reports. */
+    /** A server of the other side. */
     public Contender theirs(String program) throws IOException, InterruptedException {
-        String version = Processes.output(List.of(upstream(program), "--version"));
-        return new Contender(
-                version.split("\n", 2)[0].replace(" Version:", ""), List.of(upstream(program)));
+        return against ? earlier.program(program) : byVersion(upstream(program));
+    }
+
+    public Contender etcd36() throws IOException, InterruptedException {
+        return byVersion(peers.resolve("etcd-3.6-optimized/usr/bin/etcd").toString());
+    }
+
+    private static Contender byVersion(String server) throws IOException, InterruptedException {
+        String version = Processes.output(List.of(server, "--version"));
+        return new Contender(version.split("\n", 2)[0].replace(" Version:", ""), List.of(server));
     }
 }

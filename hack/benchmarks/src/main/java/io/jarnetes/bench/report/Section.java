@@ -3,6 +3,7 @@ package io.jarnetes.bench.report;
 /** The sections of RESULTS.md, in their order. Each is an area of hack/bench, or a part of one. */
 public enum Section {
     STARTUP("startup", "", "Start-up"),
+    DEPLOYMENT("deployment", "", "The first Deployment"),
     IDLE("idle", "", "When nothing happens"),
     SCHEDULER("scheduler", "", "Pods in thousands"),
     PODS("pods", "", "3,000 Pods in a new cluster"),
@@ -26,7 +27,8 @@ public enum Section {
     THREE("cluster", "three", "etcd: three members"),
     FAILOVER("cluster", "fail", "etcd: failover"),
     GO_CLIENT("go-client", "", "etcd: three members and clients in Go"),
-    NETWORK("network", "", "Five machines, 5 ms apart"),
+    NETWORK("network", "five", "Five machines, 5 ms apart"),
+    RENEWALS("network", "leases", "Lease renewals beside etcd 3.6"),
     STORES("storage", "process", "Storage: without a server"),
     LARGE("storage", "large", "Storage: a large database"),
     RANGES("storage", "ranges", "Storage: ranges"),

@@ -29,6 +29,13 @@ class OptionsTest {
     }
 
     @Test
+    void aComparisonWithACommitIsShortAndHasItsOwnAreas() {
+        Options options = parse("--against HEAD~1 --check");
+        assertThat(options.areas()).containsExactly("deployment", "pods", "etcdctl", "cluster");
+        assertThat(options.size("full", "short", "smoke")).isEqualTo("short");
+    }
+
+    @Test
     void flagsChooseSizes() {
         assertThat(parse("startup --runs 9").number("--runs", 5)).isEqualTo(9);
         assertThat(parse("idle").size("full", "short", "smoke")).isEqualTo("full");
@@ -37,7 +44,9 @@ class OptionsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "nothing,areas: startup idle",
+        "nothing,areas: startup deployment idle",
+        "--against,needs a value",
+        "idle --against HEAD,takes no idle",
         "storage one,parts of storage: process",
         "idle --fast,unknown argument --fast",
         "startup --runs,needs a value",

@@ -77,9 +77,10 @@ class FiguresTest {
         assertThatThrownBy(() -> Target.parse(text)).hasMessageContaining("targets.tsv");
     }
 
-    @Test
-    void everyAimMeetsItsMust() throws IOException {
-        assertThat(Target.parse(Files.readString(Path.of("targets.tsv"))).values())
+    @ParameterizedTest
+    @ValueSource(strings = {"targets.tsv", "against.tsv"})
+    void everyAimMeetsItsMust(String file) throws IOException {
+        assertThat(Target.parse(Files.readString(Path.of(file))).values())
                 .isNotEmpty()
                 .allMatch(target -> target.verdict(target.aim()).equals("goal met"));
     }
