@@ -229,7 +229,10 @@ public final class ControllerManager implements AutoCloseable {
 
     private void startControllers() throws InterruptedException {
         start(Catalog.Entry::forDeployments);
-        Thread.sleep(config.headStart());
+        // Unlike join, a latch can be interrupted.
+        CountDownLatch over = new CountDownLatch(1);
+        var _ = config.headStart().thenRun(over::countDown);
+        over.await();
         start(entry -> !entry.forDeployments());
         if (accounts != null) {
             Informer known = informers.of(Resource.SERVICE_ACCOUNTS);

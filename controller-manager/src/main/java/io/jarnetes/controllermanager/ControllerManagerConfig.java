@@ -4,8 +4,8 @@ import io.jarnetes.controllermanager.framework.Settings;
 import io.jarnetes.kubeclient.component.LeaderElector;
 import io.jarnetes.kubeclient.component.ServingConfig;
 import io.jarnetes.net.kubeconfig.KubeConfig;
-import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param useServiceAccountCredentials whether each controller acts as its own service account
  * @param serving health and metrics over HTTPS; null for none
  * @param settings the flags of single controllers, such as the autoscaler
- * @param headStart how long the controllers that Deployments need run before the others start
+ * @param headStart until it completes, only the controllers that Deployments need are started
  */
 public record ControllerManagerConfig(
         KubeConfig kubeconfig,
@@ -26,7 +26,7 @@ public record ControllerManagerConfig(
         boolean useServiceAccountCredentials,
         @Nullable ServingConfig serving,
         Settings settings,
-        Duration headStart) {
+        CompletableFuture<?> headStart) {
 
     public ControllerManagerConfig {
         controllers = List.copyOf(controllers);

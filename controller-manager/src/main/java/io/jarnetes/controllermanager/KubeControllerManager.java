@@ -41,17 +41,17 @@ public final class KubeControllerManager implements Program {
                     "cluster-signing-legacy-unknown",
                     "kubernetes.io/legacy-unknown");
 
-    private final Duration headStart;
+    private final CompletableFuture<?> headStart;
     private volatile Supplier<List<Activity>> activities = List::of;
 
     public KubeControllerManager() {
-        this(Duration.ZERO);
+        this(CompletableFuture.completedFuture(null));
     }
 
     /**
      * @param headStart see {@link ControllerManagerConfig}
      */
-    public KubeControllerManager(Duration headStart) {
+    public KubeControllerManager(CompletableFuture<?> headStart) {
         this.headStart = headStart;
     }
 
@@ -216,7 +216,8 @@ public final class KubeControllerManager implements Program {
             return flags.string(name, "", usage + " (PEM)");
         }
 
-        ControllerManagerConfig config(Map<String, String> env, Duration headStart, Log log)
+        ControllerManagerConfig config(
+                Map<String, String> env, CompletableFuture<?> headStart, Log log)
                 throws IOException {
             KubeConfig kubeConfig = common.kubeConfig("", env, log);
             String authority = ComponentFlags.readOptional(rootCa.get());

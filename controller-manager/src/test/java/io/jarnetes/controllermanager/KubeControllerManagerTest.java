@@ -61,7 +61,7 @@ class KubeControllerManagerTest {
                     new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
             var status =
                     threads.submit(() ->
-                            new KubeControllerManager(Duration.ofHours(1))
+                            new KubeControllerManager(new CompletableFuture<>())
                                     .run(new Invocation(args, Map.of(), out, out, stop)));
             try {
                 // Pods mount this ConfigMap, so its controller is among those with the head start.

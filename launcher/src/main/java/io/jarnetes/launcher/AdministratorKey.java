@@ -4,7 +4,6 @@ import io.jarnetes.pki.Algorithm;
 import io.jarnetes.pki.Profiles;
 import java.security.KeyPair;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  * than all other keys together, so a new control plane starts with an elliptic-curve key.
  */
 final class AdministratorKey implements AutoCloseable {
-
-    private static final int DELAY_SECONDS = 2;
 
     private final Credentials credentials;
     private @Nullable CompletableFuture<Void> replaced;
@@ -42,10 +39,8 @@ final class AdministratorKey implements AutoCloseable {
         return replaced;
     }
 
-    /** Leaves the processors to the first workload for a moment. */
-    void replaceSoon() {
-        CompletableFuture.delayedExecutor(DELAY_SECONDS, TimeUnit.SECONDS)
-                .execute(this::replaceUnlessClosed);
+    void replaceAfter(CompletableFuture<?> moreUrgent) {
+        var _ = moreUrgent.thenRun(this::replaceUnlessClosed);
     }
 
     private synchronized void replaceUnlessClosed() {

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +56,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ControlPlane implements AutoCloseable {
 
+    private static final int HEAD_START_MILLIS = 1_500;
+
     private final DataDirectory directory;
     private final CommandLines lines;
     private final UpOptions options;
@@ -69,6 +72,10 @@ public final class ControlPlane implements AutoCloseable {
     private final Components components;
     private final Switches switches;
     private final OneCluster oneCluster;
+
+    /** Ends shortly after the start. Until then, only what a Deployment needs is running. */
+    private final CompletableFuture<Void> headStart = new CompletableFuture<>();
+
     private @Nullable Snapshots snapshots;
     private @Nullable UpConsole console;
 
@@ -210,7 +217,7 @@ public final class ControlPlane implements AutoCloseable {
         Map<String, Supplier<Program>> programs = Programs.all();
         programs.put("etcd", () -> member(line.component()));
         programs.put("kube-apiserver", () -> new KubeApiserver(members.tap()));
-        programs.put("kube-controller-manager", () -> new KubeControllerManager(headStart()));
+        programs.put("kube-controller-manager", () -> new KubeControllerManager(headStart));
         workers.program(line.component())
                 .ifPresent(worker -> programs.put(worker.name(), () -> worker));
         Supplier<Program> program = programs.get(line.program());
@@ -223,12 +230,6 @@ public final class ControlPlane implements AutoCloseable {
                 Component.start(switches.current(line), started, directory.logs(), time);
         component.ended().whenComplete((_, _) -> running.remove(started));
         return component;
-    }
-
-    /** A test's first snapshot waits for all controllers, and workers need several to join. */
-    private Duration headStart() {
-        boolean needsAll = options.temporary() || options.workers().enabled();
-        return needsAll || components.isOperating() ? Duration.ZERO : Duration.ofSeconds(1);
     }
 
     /** The user may have replaced the data of a member while it was stopped. */
@@ -275,9 +276,14 @@ public final class ControlPlane implements AutoCloseable {
         } catch (IOException e) {
             throw new UserException("logs can't be written: " + Sentence.of(e), e);
         }
+        // A test's first snapshot waits for all controllers, and workers need several to join.
+        if (options.temporary() || options.workers().enabled()) {
+            headStart.complete(null);
+        }
         components.startAll();
         if (awaitReady(stop, progress)) {
             components.ready();
+            var _ = headStart.completeOnTimeout(null, HEAD_START_MILLIS, TimeUnit.MILLISECONDS);
             credentials.remoteAccess().ifPresent(progress::notice);
             if (console != null) {
                 Controls controls =
@@ -289,7 +295,7 @@ public final class ControlPlane implements AutoCloseable {
             // A temporary control plane makes the key only when its kubeconfig is asked for, so
             // that it doesn't take CPU time from the first test.
             if (!options.temporary()) {
-                administratorKey.replaceSoon();
+                administratorKey.replaceAfter(headStart);
             }
         }
     }

@@ -30,7 +30,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
@@ -177,7 +177,9 @@ final class Main {
                                 + " than a full one, and some smaller loads, so its figures"
                                 + " vary more.",
                         " This was a run with `--smoke`, whose figures mean nothing.");
-        String conditions = Proc.machine() + "; " + LocalDate.now(ZoneOffset.UTC) + "." + size;
+        // The time tells two runs of one day apart.
+        String began = "%tF, %<tR UTC".formatted(LocalDateTime.now(ZoneOffset.UTC));
+        String conditions = Proc.machine() + "; " + began + "." + size;
         return new Report(
                 Target.parse(Files.readString(module.resolve(limits))),
                 file,

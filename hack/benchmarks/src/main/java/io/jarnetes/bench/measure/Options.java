@@ -21,7 +21,7 @@ public final class Options {
 
     private static final String USAGE =
             """
-            usage: hack/bench [AREA [PART...]] [FLAG...]
+            usage: hack/bench [AREA [PART...] | AREA,AREA...] [FLAG...]
 
               --check              exit with 1 if a ratio misses its limit in targets.tsv; a failed
                                    measurement always exits with 2
@@ -92,6 +92,12 @@ public final class Options {
     private static List<Section> choose(List<String> names) {
         List<Section> all = List.of(Section.values());
         String area = names.isEmpty() ? "" : names.getFirst();
+        if (names.size() == 1 && area.contains(",")) {
+            return Stream.of(area.split(",", -1))
+                    .distinct()
+                    .flatMap(one -> choose(List.of(one)).stream())
+                    .toList();
+        }
         List<Section> ofArea = all.stream().filter(each -> each.area().equals(area)).toList();
         require(!ofArea.isEmpty(), USAGE + " " + String.join(" ", areasOf(all)));
         List<String> known = ofArea.stream().map(Section::part).toList();

@@ -21,6 +21,7 @@ class OptionsTest {
                 .containsExactlyElementsOf(EnumSet.complementOf(EnumSet.of(Section.CHURN)));
         assertThat(parse("cluster fail --check one").sections())
                 .containsExactly(Section.WRITES, Section.FAILOVER);
+        assertThat(parse("pods,idle").areas()).containsExactly("pods", "idle");
         assertThat(parse("apiserver --objects 100").sections()).hasSize(3);
         for (Section section : Section.values()) {
             assertThat(parse(section.command().replace("hack/bench ", "")).sections())

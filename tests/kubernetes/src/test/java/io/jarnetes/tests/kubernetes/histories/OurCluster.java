@@ -26,6 +26,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link Cluster} with our controller manager and scheduler, in which time stands still. */
@@ -84,7 +85,7 @@ final class OurCluster implements Settler.Server, AutoCloseable {
                                     true,
                                     null,
                                     settings,
-                                    Duration.ZERO),
+                                    CompletableFuture.completedFuture(null)),
                             time,
                             time.monotonic(),
                             log);
