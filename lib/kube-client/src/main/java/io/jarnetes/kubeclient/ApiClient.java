@@ -372,7 +372,7 @@ public final class ApiClient implements AutoCloseable {
         } finally {
             turns.release();
             if (counts) {
-                writes().end();
+                writes().end(code != RestClientMetrics.NO_RESPONSE);
             }
             metrics.ended(method, code, start);
         }

@@ -42,7 +42,7 @@ public final class EventRecorder implements AutoCloseable {
 
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
-    /** How long after a backlog {@link #close} still gives its Events time. */
+    /** How long after a backlog {@link #close} waits for Events. All recorders share this time. */
     private static final Duration LAST_CHANCE = Duration.ofSeconds(5);
 
     private static final Duration CLOSE_POLL = Duration.ofMillis(10);
@@ -166,7 +166,7 @@ public final class EventRecorder implements AutoCloseable {
     }
 
     private boolean mayWait(Occurrence next, BlockingQueue<Occurrence> behind) {
-        return client.writes().busyWithin(WriteLoad.GAP)
+        return client.writes().isBusy()
                 && !closing
                 && !next.urgent()
                 && Duration.between(next.time(), clock.instant()).abs().compareTo(LONGEST_WAIT) < 0
@@ -291,7 +291,7 @@ public final class EventRecorder implements AutoCloseable {
     public void close() {
         closing = true;
         while (unwritten.state().busy()
-                && client.writes().busyWithin(LAST_CHANCE)
+                && client.writes().movedWithin(LAST_CHANCE)
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(CLOSE_POLL.toNanos());
         }

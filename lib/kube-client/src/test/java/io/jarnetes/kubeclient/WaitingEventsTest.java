@@ -9,9 +9,11 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.tests.support.Eventually;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Events wait behind a backlog of other writes, and none is lost by that. */
 class WaitingEventsTest {
@@ -73,7 +75,7 @@ class WaitingEventsTest {
         }
         Eventually.until("the Events beyond half of the queue", () -> stored().size() >= 100);
         assertThat(stored()).hasSize(100);
-        client.writes().end();
+        client.writes().end(true);
         cluster.settle();
         assertThat(stored()).hasSize(count);
     }
@@ -81,7 +83,24 @@ class WaitingEventsTest {
     @Test
     void waitingEventsAreWrittenAtAStop() {
         record("web", "Normal");
+        client.writes().begin();
+        client.writes().end(true);
         events.close();
         assertThat(stored()).hasSize(1);
+    }
+
+    @Test
+    @Timeout(50)
+    void aStopDoesNotWaitForAServerThatAnswersNothing() {
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        cluster.server()
+                .refuse(_ -> {
+                    released.join();
+                    return null;
+                });
+        record("web", "Warning");
+        events.close();
+        assertThat(stored()).isEmpty();
+        released.complete(null);
     }
 }

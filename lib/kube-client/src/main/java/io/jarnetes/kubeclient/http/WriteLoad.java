@@ -18,15 +18,19 @@ public final class WriteLoad {
         running++;
     }
 
-    public synchronized void end() {
-        if (running-- >= BUSY_WRITES) {
+    public synchronized void end(boolean answered) {
+        if (running-- >= BUSY_WRITES && answered) {
             wasBusy = true;
             busyNanos = System.nanoTime();
         }
     }
 
-    /** Whether the clients are busy, or were so within this time. */
-    public synchronized boolean busyWithin(Duration time) {
-        return running >= BUSY_WRITES || wasBusy && System.nanoTime() - busyNanos < time.toNanos();
+    public synchronized boolean isBusy() {
+        return running >= BUSY_WRITES || movedWithin(GAP);
+    }
+
+    /** Whether the server has answered a write of a backlog within this time. */
+    public synchronized boolean movedWithin(Duration time) {
+        return wasBusy && System.nanoTime() - busyNanos < time.toNanos();
     }
 }
