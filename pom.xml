@@ -62,9 +62,9 @@
     <module>tests/smoke</module>
     <module>tests/simulation</module>
     <module>tests/workers</module>
-    <module>tests/platforms</module>
     <module>tests/etcd</module>
     <module>tests/kubernetes</module>
+    <module>tests/platforms</module>
     <module>tests/packages</module>
     <module>tests/lessons</module>
     <module>tests/compose</module>

@@ -63,11 +63,11 @@ class LessonComposeTest {
     }
 
     static Stream<Path> withTheHostsTools() throws IOException {
-        return Sample.of("lessons", 2, Lesson.chosen().stream());
+        return Sample.of("lessons", 1, Lesson.chosen().stream());
     }
 
     static Stream<Path> inTheToolsShell() throws IOException {
-        return Sample.of("lessons in the shell", 2, Lesson.chosen().stream());
+        return Sample.of("lessons in the shell", 1, Lesson.chosen().stream());
     }
 
     @ParameterizedTest

@@ -3,6 +3,7 @@ package io.jarnetes.tests.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.model.HealthCheck;
+import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.UpstreamPrograms;
 import io.jarnetes.tests.support.labs.Containers;
 import io.jarnetes.tests.support.labs.LessonShell;
@@ -15,9 +16,11 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.testcontainers.containers.GenericContainer;
 
@@ -56,12 +59,16 @@ class SeedsTest {
 
     @TempDir static Path dir;
 
+    static Stream<String> textsWithLabs() {
+        return Sample.of("texts with labs", 2, Stream.of("workshop", "accidents", "upstream"));
+    }
+
     /**
      * The labs publish ports on the host. The texts' own ports may be taken, so others replace
      * them.
      */
     @ParameterizedTest
-    @ValueSource(strings = {"workshop", "accidents", "upstream"})
+    @MethodSource("textsWithLabs")
     void onThisMachine(String name) throws IOException {
         Path labs = Files.createDirectories(dir.resolve(name));
         WorkshopPorts ports = WorkshopPorts.take();

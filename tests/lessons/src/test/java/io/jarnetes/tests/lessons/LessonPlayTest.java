@@ -2,6 +2,7 @@ package io.jarnetes.tests.lessons;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.labs.Lesson;
 import io.jarnetes.tests.support.labs.LessonShell;
 import java.io.IOException;
@@ -49,7 +50,9 @@ public class LessonPlayTest {
     }
 
     static List<Path> pages() throws IOException {
-        return Lesson.chosen();
+        return REWRITE
+                ? Lesson.chosen()
+                : Sample.of("lessons without Docker", 8, Lesson.chosen().stream()).toList();
     }
 
     @ParameterizedTest

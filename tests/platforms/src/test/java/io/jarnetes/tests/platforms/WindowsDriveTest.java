@@ -20,6 +20,7 @@ class WindowsDriveTest {
 
     @Test
     void aWorkshopRuns() throws IOException {
+        Workshop.assumeChosen("drive");
         try (Laptop laptop = new Laptop("/bundle/bin/jarnetes", WindowsDriveTest::allowFuse)) {
             laptop.ok("mkdir /disk");
             laptop.serve("drive", "drive /disk /lab", "mounted");

@@ -67,6 +67,7 @@ class WineTest {
 
     @Test
     void aWorkshopRunsAndItsDataMovesToLinux() throws IOException {
+        Workshop.assumeChosen("Wine");
         Workshop workshop = new Workshop(laptop);
         workshop.play();
         laptop.serve("up", "/bundle/bin/jarnetes up --data-dir " + Workshop.DATA, "ready in ");

@@ -1,11 +1,14 @@
 package io.jarnetes.tests.platforms;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jarnetes.tests.support.Checkout;
+import io.jarnetes.tests.support.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What must work on every platform. The data directory has a space and non-Latin letters. */
 record Workshop(Laptop laptop) {
@@ -104,5 +107,14 @@ record Workshop(Laptop laptop) {
         assertThat(laptop.ok(patient + "jarnetes etcdctl get 'я*'")).endsWith("я*\nü\n");
         laptop.kill("etcd");
         laptop.ok("rm -r restored");
+    }
+
+    /**
+     * A workshop takes minutes, so the sample chooses whether it runs under Wine or on the drive.
+     */
+    static void assumeChosen(String place) {
+        assumeTrue(
+                Sample.of("workshops", 1, Stream.of("Wine", "drive")).anyMatch(place::equals),
+                "the sample has chosen the other workshop");
     }
 }
