@@ -241,12 +241,7 @@ public final class BlockingConnection implements AutoCloseable {
                     long data =
                             (long) frame.number(0) << Integer.SIZE
                                     | Integer.toUnsignedLong(frame.number(Integer.BYTES));
-                    // Upstream's members ping, and ours don't. So the start-up cache would lack a
-                    // lambda here, and making one takes a tenth of a call.
-                    synchronized (out) {
-                        out.ping(data, true);
-                        out.flush();
-                    }
+                    tell(frames -> frames.ping(data, true));
                 }
             }
             case Http2.WINDOW_UPDATE ->
