@@ -86,8 +86,8 @@ public final class Launcher {
         setUnlessGiven("io.netty.jfr.enabled", "false");
         // The search for leaks wraps some buffers, which makes every access to a buffer slower.
         setUnlessGiven("io.netty.leakDetection.level", "disabled");
-        // Before the first handshake with the JDK's engine, it puts a sample key into a key store,
-        // with 10,000 rounds of hashing each way. No key store of ours protects anything.
+        // Netty tests the JDK's TLS with a sample key store, which hashes its password 10,000
+        // times. We keep no secrets in key stores, so one round is enough.
         setUnlessGiven("keystore.pkcs12.keyPbeIterationCount", "1");
     }
 

@@ -256,9 +256,9 @@ public final class RawNode {
     }
 
     /**
-     * The index for a linearizable read, if that needs no heartbeats. A follower that was still in
-     * this term after the read began has said all that its answer to a heartbeat would say, and of
-     * up to three voters, it and the leader are a quorum.
+     * The index for a linearizable read, without a round of heartbeats. If a follower was still in
+     * this term after the read began, that counts as its answer to a heartbeat. With up to three
+     * voters, one such answer is enough for a quorum.
      *
      * @return empty if the caller has to use {@link #readIndex}
      */

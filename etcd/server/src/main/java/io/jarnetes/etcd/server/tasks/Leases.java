@@ -66,7 +66,7 @@ public final class Leases {
         return member.linearizable().thenCompose(v -> renewOrWait(id));
     }
 
-    /** Renews a lease for the follower that has sent these headers. Upstream's name no term. */
+    /** Renews a lease for a follower. Only our followers send their term in the headers. */
     public CompletableFuture<Long> renewFor(HttpHeaders headers, long id) {
         OptionalLong follower = PeerHeaders.id(headers.get(PeerHeaders.SERVER_FROM));
         OptionalLong term = PeerHeaders.id(headers.get(TERM_HEADER));
