@@ -5,6 +5,7 @@ import io.jarnetes.apiserver.server.cel.Budget;
 import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.definitions.Keywords;
 import io.jarnetes.apiserver.server.registry.definitions.SchemaCheck;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
@@ -34,7 +35,14 @@ public final class DefaultsCheck {
     public static SchemaCheck with(TreeCodec codec) {
         return (schema, at, errors) ->
                 new DefaultsCheck(new EmbeddedObjects(codec), errors)
-                        .visit(StructuralSchema.ofResource(schema), at, null);
+                        .visit(asEmbedded(schema), at, null);
+    }
+
+    /** A default at the root is a whole object, so it has to meet the rules for embedded ones. */
+    private static StructuralSchema asEmbedded(JsonNode schema) {
+        ObjectNode root = Trees.object();
+        schema.properties().forEach(each -> root.set(each.getKey(), each.getValue()));
+        return StructuralSchema.ofResource(root.put(Keywords.EMBEDDED, true));
     }
 
     /**

@@ -74,6 +74,14 @@ public final class RuleCheck {
             Budget budget,
             FieldErrors errors) {
         RuleCheck check = new RuleCheck(errors, budget, false);
+        if (schema.rules().validations().lacksType()) {
+            check.broken(
+                    path,
+                    schema,
+                    "rule compiler initialization error: failed to convert to declType for CEL"
+                            + " validation rules");
+            return;
+        }
         check.visit(new Correlation(value, value, schema), path);
         if (errors.isEmpty()) {
             check.visit(new Correlation(value, null, schema), path);

@@ -50,6 +50,11 @@ final class RuleSet {
         return rules.isEmpty();
     }
 
+    /** Whether there are rules for values whose type CEL can't know. No such schema is stored. */
+    boolean lacksType() {
+        return !isEmpty() && SchemaTypes.of(schema, resource).isEmpty();
+    }
+
     Program program() {
         Program known = program;
         if (known == null) {
