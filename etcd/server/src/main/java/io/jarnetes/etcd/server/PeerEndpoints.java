@@ -10,7 +10,6 @@ import io.jarnetes.etcd.proto.leasepb.LeaseInternalRequest;
 import io.jarnetes.etcd.proto.leasepb.LeaseInternalResponse;
 import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.server.apply.ServerError;
-import io.jarnetes.etcd.server.apply.ServerException;
 import io.jarnetes.etcd.server.http.HttpApi;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.member.SlowWork;
@@ -21,8 +20,8 @@ import io.jarnetes.etcd.server.peer.protocol.PeerHeaders;
 import io.jarnetes.etcd.server.tasks.ForwardedCaller;
 import io.jarnetes.etcd.server.tasks.Leases;
 import io.jarnetes.etcd.server.tasks.Reconfiguration;
+import io.jarnetes.etcd.server.tasks.RenewalBatches;
 import io.jarnetes.etcd.server.v3rpc.AuthRules;
-import io.jarnetes.etcd.storage.lease.LeaseException;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.membership.MemberJson;
 import io.jarnetes.etcd.storage.membership.MembershipException;
@@ -64,6 +63,7 @@ final class PeerEndpoints {
         endpoints.put(
                 "/version", only("GET", r -> done(text(200, JSON, HttpApi.versionJson(member)))));
         endpoints.put("/leases", only("POST", this::renew));
+        endpoints.put(RenewalBatches.PATH, only("POST", this::renewBatch));
         endpoints.put("/leases/internal", only("POST", this::timeToLive));
         endpoints.put("/members/promote/", only("POST", r -> promote(r, reconfiguration)));
         endpoints.put("/downgrade/enabled", only("GET", r -> downgradeEnabled()));
@@ -97,7 +97,7 @@ final class PeerEndpoints {
     private CompletionStage<Response> renew(Request request) {
         try {
             LeaseKeepAliveRequest asked = LeaseKeepAliveRequest.parseFrom(request.body());
-            return leases.renewFor(request.headers(), asked.getID())
+            return leases.renewHere(asked.getID())
                     .handle((ttl, failure) ->
                             failure == null
                                     ? Response.of(
@@ -112,6 +112,15 @@ final class PeerEndpoints {
         } catch (InvalidProtocolBufferException e) {
             return done(UNREADABLE);
         }
+    }
+
+    private CompletionStage<Response> renewBatch(Request request) {
+        if (request.body().length % Long.BYTES != 0) {
+            return done(UNREADABLE);
+        }
+        return leases.renewFor(request.headers(), RenewalBatches.decode(request.body()))
+                .thenApply(ttls ->
+                        Response.of(200, "application/octet-stream", RenewalBatches.encode(ttls)));
     }
 
     private CompletionStage<Response> timeToLive(Request request) {
@@ -136,12 +145,8 @@ final class PeerEndpoints {
 
     /** The sender treats 404 as an unknown lease, and retries after any other status. */
     private static Response leaseFailure(Throwable failure) {
-        Throwable cause = Futures.cause(failure);
-        boolean unknown =
-                (cause instanceof LeaseException e && e.code() == LeaseException.Code.NOT_FOUND)
-                        || (cause instanceof ServerException s
-                                && s.error() == ServerError.LEASE_NOT_FOUND);
-        return text(unknown ? 404 : 500, TEXT, cause.getMessage() + "\n");
+        int status = Leases.isNotFound(failure) ? 404 : 500;
+        return text(status, TEXT, Futures.cause(failure).getMessage() + "\n");
     }
 
     private CompletionStage<Response> promote(Request request, Reconfiguration reconfiguration) {
@@ -170,9 +175,7 @@ final class PeerEndpoints {
                 cause instanceof MembershipException e
                         && e.code() == MembershipException.Code.ID_NOT_FOUND;
         boolean precondition =
-                cause instanceof MembershipException
-                        || (cause instanceof ServerException s
-                                && s.error() == ServerError.LEARNER_NOT_READY);
+                cause instanceof MembershipException || ServerError.LEARNER_NOT_READY.caused(cause);
         return precondition
                 ? Response.error(unknown ? 404 : 412, Failures.text(cause))
                 : text(500, JSON, "{\"message\":\"Internal Server Error\"}");

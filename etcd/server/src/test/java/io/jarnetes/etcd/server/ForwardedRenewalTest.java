@@ -3,11 +3,11 @@ package io.jarnetes.etcd.server;
 import static io.jarnetes.etcd.client.EtcdClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.etcd.proto.etcdserverpb.LeaseKeepAliveRequest;
 import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
+import io.jarnetes.etcd.server.tasks.RenewalBatches;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +34,9 @@ class ForwardedRenewalTest {
 
             var stale = renew(cluster, leader, follower, term - 1);
             var stranger = renew(cluster, leader, follower + 1, term);
-            assertThat(renew(cluster, leader, follower, term).get().status()).isEqualTo(200);
+            assertThat(RenewalBatches.decode(renew(cluster, leader, follower, term).get().body()))
+                    .as("an unknown lease and a known one")
+                    .containsExactly(0, 3600);
             assertThat(stale).isNotDone();
             assertThat(stranger).isNotDone();
 
@@ -73,7 +75,8 @@ class ForwardedRenewalTest {
 
     private static CompletableFuture<PeerHttpClient.Response> renew(
             TestCluster cluster, int leader, long from, long term) {
-        URI url = cluster.config(leader).urls().listenPeer().getFirst().resolve("/leases");
+        URI url =
+                cluster.config(leader).urls().listenPeer().getFirst().resolve(RenewalBatches.PATH);
         return new PeerHttpClient(cluster.runtime().peerLoops(), () -> null)
                 .postRepeatable(
                         url,
@@ -82,7 +85,7 @@ class ForwardedRenewalTest {
                                 Ids.hex(from),
                                 "X-Jarnetes-Term",
                                 Long.toHexString(term)),
-                        LeaseKeepAliveRequest.newBuilder().setID(LEASE).build().toByteArray(),
+                        RenewalBatches.encode(new long[] {LEASE + 1, LEASE}),
                         120_000);
     }
 }

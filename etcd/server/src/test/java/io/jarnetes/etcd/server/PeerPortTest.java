@@ -83,6 +83,7 @@ class PeerPortTest {
                     GET,  /members/hashkv,        junk, 400 error unmarshalling request
                     POST, /leases,                junk, 400 error unmarshalling request
                     POST, /leases/internal,       junk, 400 error unmarshalling request
+                    POST, /leases/batch,          junk, 400 error unmarshalling request
                     POST, /raft,                  junk, 400 error unmarshalling raft message
                     POST, /raft,                  '',   500 error processing raft message
                     POST, /raft/snapshot,     too long, 400 failed to decode raft message

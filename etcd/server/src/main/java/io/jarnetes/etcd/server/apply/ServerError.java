@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.apply;
 
+import io.jarnetes.base.Futures;
 import io.jarnetes.etcd.proto.ErrorTexts;
 
 /**
@@ -59,6 +60,11 @@ public enum ServerError {
     /** Upstream's text. */
     public String text() {
         return text;
+    }
+
+    /** Whether a future has failed with this error. */
+    public boolean caused(Throwable failure) {
+        return Futures.cause(failure) instanceof ServerException e && e.error() == this;
     }
 
     public ServerException exception() {

@@ -8,9 +8,8 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * The handler of one of the small requests on the peer port ({@code /members}, {@code /version},
- * {@code /leases}, {@code /leases/internal}, {@code /members/promote/ID}, {@code
- * /downgrade/enabled}, {@code /members/hashkv}). Called on an event loop, so work that takes time
- * must run elsewhere.
+ * {@code /leases} and paths below it, {@code /members/promote/ID}, {@code /downgrade/enabled},
+ * {@code /members/hashkv}). Called on an event loop, so work that takes time must run elsewhere.
  */
 @FunctionalInterface
 public interface PeerEndpoint {

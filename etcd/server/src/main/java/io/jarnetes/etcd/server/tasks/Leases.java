@@ -15,7 +15,6 @@ import io.jarnetes.etcd.proto.leasepb.LeaseInternalRequest;
 import io.jarnetes.etcd.proto.leasepb.LeaseInternalResponse;
 import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.server.apply.ServerError;
-import io.jarnetes.etcd.server.apply.ServerException;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.member.RaftStatus;
 import io.jarnetes.etcd.server.peer.protocol.PeerHeaders;
@@ -32,10 +31,12 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Renews leases and reports their remaining time. Only the leader knows that time, so other members
- * ask it over the peer port ({@code /leases} and {@code /leases/internal}).
+ * ask it over the peer port ({@code /leases}, {@code /leases/internal} and {@link RenewalBatches}).
  */
 public final class Leases {
     private static final String RENEW_PATH = "/leases";
@@ -46,6 +47,11 @@ public final class Leases {
 
     private final EtcdMember member;
     private final PeerClient peers;
+
+    /** A new leader mustn't wait for requests to the old one, and may be another program. */
+    private @Nullable RenewalBatches batches;
+
+    private long batchesTerm;
 
     public Leases(EtcdMember member, PeerClient peers) {
         this.member = member;
@@ -62,18 +68,32 @@ public final class Leases {
      * leads; concurrent renewals share it. Upstream's leader confirms that only after a stall, so
      * one that is cut off goes on renewing leases which its successor may have revoked.
      */
-    private CompletableFuture<Long> renewHere(long id) {
+    public CompletableFuture<Long> renewHere(long id) {
         return member.linearizable().thenCompose(v -> renewOrWait(id));
     }
 
-    /** Renews a lease for a follower. Only our followers send their term in the headers. */
-    public CompletableFuture<Long> renewFor(HttpHeaders headers, long id) {
+    /**
+     * Renews a batch of leases for a follower, whose term is in the headers. Declines those that
+     * would fail or make the others wait.
+     */
+    public CompletableFuture<long[]> renewFor(HttpHeaders headers, long[] ids) {
         OptionalLong follower = PeerHeaders.id(headers.get(PeerHeaders.SERVER_FROM));
         OptionalLong term = PeerHeaders.id(headers.get(TERM_HEADER));
-        return follower.isEmpty() || term.isEmpty()
-                ? renewHere(id)
-                : member.linearizable(follower.getAsLong(), term.getAsLong())
-                        .thenCompose(v -> renewOrWait(id));
+        var confirmed =
+                follower.isEmpty() || term.isEmpty()
+                        ? member.linearizable()
+                        : member.linearizable(follower.getAsLong(), term.getAsLong());
+        return confirmed.thenApply(v -> LongStream.of(ids).map(this::renewOrDecline).toArray());
+    }
+
+    private long renewOrDecline(long id) {
+        Lessor lessor = member.stores().lessor();
+        try {
+            boolean atOnce = member.isLeader() && !lessor.renewNeedsCheckpoint(id);
+            return atOnce ? lessor.renew(id) : RenewalBatches.DECLINED;
+        } catch (LeaseException e) {
+            return RenewalBatches.DECLINED;
+        }
     }
 
     /**
@@ -111,6 +131,24 @@ public final class Leases {
     }
 
     private CompletableFuture<Long> renewAtLeader(long id) {
+        return batches()
+                .renew(id)
+                .thenCompose(ttl ->
+                        ttl == RenewalBatches.DECLINED
+                                ? renewAlone(id)
+                                : CompletableFuture.completedFuture(ttl));
+    }
+
+    private synchronized RenewalBatches batches() {
+        long term = member.raft().term();
+        if (batches == null || batchesTerm != term) {
+            batches = new RenewalBatches(body -> askLeader(RenewalBatches.PATH, body));
+            batchesTerm = term;
+        }
+        return batches;
+    }
+
+    private CompletableFuture<Long> renewAlone(long id) {
         byte[] body = LeaseKeepAliveRequest.newBuilder().setID(id).build().toByteArray();
         return askLeader(RENEW_PATH, body)
                 .thenApply(answer -> {
@@ -168,6 +206,7 @@ public final class Leases {
                 });
     }
 
+    /** The term is read here, after the clients have asked; only so it can confirm the leader. */
     private CompletableFuture<byte[]> askLeader(String path, byte[] body) {
         RaftStatus now = member.raft();
         Member leader = member.stores().cluster().member(now.lead());
@@ -214,7 +253,7 @@ public final class Leases {
             } else if (isFinal(failure) || member.isStopped()) {
                 future.completeExceptionally(Futures.cause(failure));
             } else if (System.nanoTime() - deadline >= 0) {
-                boolean leaderless = isError(failure, ServerError.NO_LEADER);
+                boolean leaderless = ServerError.NO_LEADER.caused(failure);
                 future.completeExceptionally(
                         (leaderless ? ServerError.NO_LEADER : ServerError.TIMEOUT).exception());
             } else {
@@ -237,14 +276,17 @@ public final class Leases {
         }
     }
 
+    /** Whether this member or the leader has found no such lease. */
+    public static boolean isNotFound(Throwable failure) {
+        return (Futures.cause(failure) instanceof LeaseException e
+                        && e.code() == LeaseException.Code.NOT_FOUND)
+                || ServerError.LEASE_NOT_FOUND.caused(failure);
+    }
+
     private static boolean isFinal(Throwable failure) {
         return (Futures.cause(failure) instanceof LeaseException e
                         && e.code() != LeaseException.Code.NOT_PRIMARY)
-                || isError(failure, ServerError.LEASE_NOT_FOUND)
-                || isError(failure, ServerError.STOPPED);
-    }
-
-    private static boolean isError(Throwable failure, ServerError error) {
-        return Futures.cause(failure) instanceof ServerException e && e.error() == error;
+                || ServerError.LEASE_NOT_FOUND.caused(failure)
+                || ServerError.STOPPED.caused(failure);
     }
 }

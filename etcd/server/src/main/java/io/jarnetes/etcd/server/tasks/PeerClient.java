@@ -87,7 +87,8 @@ public final class PeerClient implements RemoteCluster {
                 leader,
                 url -> {
                     URI target = at(url, path);
-                    return lanes.computeIfAbsent(url, u -> new RequestLane())
+                    return lanes.computeIfAbsent(
+                                    url, u -> new RequestLane(PeerHttpClient.MAX_KEPT_CONNECTIONS))
                             .send(() -> http.postRepeatable(target, headers, body, TIMEOUT_MILLIS));
                 });
     }

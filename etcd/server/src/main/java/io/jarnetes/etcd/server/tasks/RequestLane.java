@@ -1,7 +1,6 @@
 package io.jarnetes.etcd.server.tasks;
 
 import io.jarnetes.etcd.server.apply.ServerError;
-import io.jarnetes.etcd.server.net.PeerHttpClient;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -17,7 +16,12 @@ final class RequestLane {
     private static final int MAX_WAITING = 32_768;
 
     private final Queue<CompletableFuture<Void>> waiting = new ArrayDeque<>();
+    private final int maxRunning;
     private int running;
+
+    RequestLane(int maxRunning) {
+        this.maxRunning = maxRunning;
+    }
 
     <T> CompletableFuture<T> send(Supplier<CompletableFuture<T>> request) {
         CompletableFuture<Void> turn = new CompletableFuture<>();
@@ -28,7 +32,7 @@ final class RequestLane {
             if (waiting.size() >= MAX_WAITING) {
                 return CompletableFuture.failedFuture(ServerError.TOO_MANY_REQUESTS.exception());
             }
-            if (running >= PeerHttpClient.MAX_KEPT_CONNECTIONS) {
+            if (running >= maxRunning) {
                 waiting.add(turn);
                 return answer;
             }

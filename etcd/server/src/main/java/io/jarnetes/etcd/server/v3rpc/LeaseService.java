@@ -19,14 +19,12 @@ import io.jarnetes.etcd.proto.etcdserverpb.LeaseTimeToLiveResponse;
 import io.jarnetes.etcd.server.apply.AuthGuard;
 import io.jarnetes.etcd.server.apply.Quota;
 import io.jarnetes.etcd.server.apply.ServerError;
-import io.jarnetes.etcd.server.apply.ServerException;
 import io.jarnetes.etcd.server.member.Caller;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.tasks.Leases;
 import io.jarnetes.etcd.server.v3rpc.call.Rpc;
 import io.jarnetes.etcd.storage.auth.AuthInfo;
 import io.jarnetes.etcd.storage.auth.AuthStore;
-import io.jarnetes.etcd.storage.lease.LeaseException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -120,7 +118,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
         if (failure == null) {
             return found.toBuilder().setHeader(member.header()).build();
         }
-        if (isNotFound(failure)) {
+        if (Leases.isNotFound(failure)) {
             return LeaseTimeToLiveResponse.newBuilder()
                     .setHeader(member.header())
                     .setID(request.getID())
@@ -128,12 +126,6 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
                     .build();
         }
         throw failure instanceof RuntimeException e ? e : new CompletionException(failure);
-    }
-
-    private static boolean isNotFound(Throwable failure) {
-        Throwable cause = Futures.cause(failure);
-        return (cause instanceof LeaseException e && e.code() == LeaseException.Code.NOT_FOUND)
-                || (cause instanceof ServerException s && s.error() == ServerError.LEASE_NOT_FOUND);
     }
 
     @Override
@@ -181,7 +173,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
         var response = LeaseKeepAliveResponse.newBuilder().setHeader(member.header()).setID(id);
         return leases.renew(id)
                 .handle((ttl, failure) -> {
-                    if (failure != null && !isNotFound(failure)) {
+                    if (failure != null && !Leases.isNotFound(failure)) {
                         throw new CompletionException(Futures.cause(failure));
                     }
                     return response.setTTL(failure == null ? ttl : 0).build();
