@@ -206,7 +206,9 @@ public final class Leases {
                 });
     }
 
-    /** The term is read here, after the clients have asked; only so it can confirm the leader. */
+    /**
+     * Reads the term only now, because it confirms the leader just for clients that came before.
+     */
     private CompletableFuture<byte[]> askLeader(String path, byte[] body) {
         RaftStatus now = member.raft();
         Member leader = member.stores().cluster().member(now.lead());
