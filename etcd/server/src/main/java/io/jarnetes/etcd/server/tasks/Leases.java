@@ -73,8 +73,8 @@ public final class Leases {
     }
 
     /**
-     * Renews a batch of leases for a follower, whose term is in the headers. Declines those that
-     * would fail or make the others wait.
+     * Renews a follower's batch of leases. The headers carry the follower's term. A lease that
+     * can't be renewed at once is declined, so that it doesn't hold up the batch.
      */
     public CompletableFuture<long[]> renewFor(HttpHeaders headers, long[] ids) {
         OptionalLong follower = PeerHeaders.id(headers.get(PeerHeaders.SERVER_FROM));
@@ -207,7 +207,8 @@ public final class Leases {
     }
 
     /**
-     * Reads the term only now, because it confirms the leader just for clients that came before.
+     * The term must be read at the time of sending. An older reading wouldn't prove that the leader
+     * was still in office when the clients asked.
      */
     private CompletableFuture<byte[]> askLeader(String path, byte[] body) {
         RaftStatus now = member.raft();

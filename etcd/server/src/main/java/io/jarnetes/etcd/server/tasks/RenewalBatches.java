@@ -11,17 +11,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a follower's renewals to the leader of one term, and puts those that have to wait into one
- * request. The request has the leases' IDs and the answer their times to live, each as 8 bytes.
- * Upstream has no such request, so after a 404 this declines all renewals. For any thread.
+ * Forwards a follower's lease renewals to the leader in batches. A request is a list of lease IDs,
+ * and the response is a list of TTLs; each number has 8 bytes. Upstream's leader answers 404, and
+ * all later renewals are then declined. Each term gets a new instance. For any thread.
  */
 public final class RenewalBatches {
     public static final String PATH = "/leases/batch";
 
-    /** In place of a time to live: this lease needs a request of its own. */
+    /** Returned instead of a TTL if the lease must be renewed with a separate request. */
     static final long DECLINED = 0;
 
-    /** With more, batches get small; with one, most renewals wait for two round trips. */
+    /** More requests would make batches small, and a single one would add a round trip. */
     static final int MAX_RUNNING = 2;
 
     static final int MAX_LEASES = 1_024;
@@ -93,7 +93,7 @@ public final class RenewalBatches {
         return new long[count];
     }
 
-    /** A batch can fail before its turn, and is still open then. */
+    /** Also closes the batch, in case it failed before it was sent. */
     private void end(Batch batch, long @Nullable [] ttls, @Nullable Throwable failure) {
         close(batch);
         if (failure == null) {

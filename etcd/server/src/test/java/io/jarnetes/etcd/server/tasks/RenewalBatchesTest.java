@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class RenewalBatchesTest {
     private record Request(long[] ids, CompletableFuture<byte[]> answer) {
-        /** Each lease lives ten times as long as its ID says. */
+        /** Answers with a TTL of ten times each lease's ID. */
         void renew() {
             answer.complete(RenewalBatches.encode(LongStream.of(ids).map(id -> id * 10).toArray()));
         }

@@ -50,7 +50,7 @@ final class RuleSet {
         return rules.isEmpty();
     }
 
-    /** Whether there are rules for values whose type CEL can't know. No such schema is stored. */
+    /** Whether the node has rules but no CEL type. A CRD with such a node is refused. */
     boolean lacksType() {
         return !isEmpty() && SchemaTypes.of(schema, resource).isEmpty();
     }
