@@ -39,8 +39,15 @@ class WineTest {
     @BeforeAll
     static void boot() {
         laptop = new Laptop(JAVA + " -jar /bundle/jarnetes.jar", WineTest::addWine);
-        // Wine's own services start with the first program, and would keep its output open.
-        laptop.ok(WINE + " wineboot --init > /wine.log 2>&1 < /dev/null");
+        // Wine's server would otherwise end after each program, and drop one that starts just then.
+        // It and Wine's services write to a file, because they would keep our output open.
+        laptop.ok(
+                """
+                mkdir $WINEPREFIX
+                { /usr/lib/wine/wineserver --persistent && %s wineboot --init; } \\
+                  > /wine.log 2>&1 < /dev/null || { cat /wine.log; exit 1; }
+                """
+                        .formatted(WINE));
     }
 
     private static void addWine(GenericContainer<?> container) {
