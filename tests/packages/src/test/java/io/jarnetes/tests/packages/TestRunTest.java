@@ -109,12 +109,19 @@ class TestRunTest {
 
     @Test
     void aFailedTestFailsTheRunButNotTheModulesAfterIt() throws IOException {
-        test("low", "throw new AssertionError(\"the reason\");");
+        test(
+                "low",
+                "throw new AssertionError(\"command\" + \"\\nnoise\".repeat(99) + \"\\nreason\");");
         test("high", "org.junit.jupiter.api.Assumptions.abort();");
         Tools.Result result = run("hack/test");
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.output())
-                .contains("the reason", "hack/test --integration runs them")
+                .containsSubsequence(
+                        "hack/test --integration runs them",
+                        "low.ATest.a ",
+                        "AssertionError: \n  command\n",
+                        "  ...\n",
+                        "  reason\nfailed steps")
                 .endsWith("1 passed, 1 failed, 1 skipped\n");
     }
 
