@@ -39,8 +39,8 @@ class WineTest {
     @BeforeAll
     static void boot() {
         laptop = new Laptop(JAVA + " -jar /bundle/jarnetes.jar", WineTest::addWine);
-        // Wine's server would otherwise end after each program, and drop one that starts just then.
-        // It and Wine's services write to a file, because they would keep our output open.
+        // Without --persistent, Wine's server exits after each program, and the next one fails
+        // if it connects just then. The output goes to a file, because the services keep it open.
         laptop.ok(
                 """
                 mkdir $WINEPREFIX
