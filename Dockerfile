@@ -19,9 +19,9 @@ RUN cd /src && grep -rlIZ "$(printf '\r')" . | xargs -0 -r sed -i 's/\r$//' \
  && find . -type f -exec chmod a-x {} + \
  && chmod -R u=rwX,go=rX . && chmod -R a+x hack compose/image docs/labs/member \
  && mv compose/image /lab && mv docs/labs/member /lab/ \
- && mkdir -p build-settings && mv build-settings /settings && bash hack/lib/authorities /settings /authorities
+ && mkdir -p build-settings && mv build-settings /settings && bash hack/lib/image/authorities /settings /authorities
 # The commit stays out of the build, which would otherwise run again for every one.
-RUN cd /src && bash hack/lib/commit > /lab/commit && rm -rf .git
+RUN cd /src && bash hack/lib/image/commit > /lab/commit && rm -rf .git
 
 FROM jdk AS build
 COPY --from=sources /authorities /usr/local/share/ca-certificates
@@ -29,7 +29,7 @@ RUN update-ca-certificates
 COPY --from=sources /settings /settings
 COPY --from=sources /src /src
 WORKDIR /src
-RUN mkdir -p ~/.m2 && bash hack/lib/maven-settings /settings > ~/.m2/settings.xml \
+RUN mkdir -p ~/.m2 && bash hack/lib/image/maven-settings /settings > ~/.m2/settings.xml \
  && bash -euo pipefail -c 'top=/src; . hack/lib/java; . hack/lib/build; need_java; build_jar'
 # With a start-up cache for each program, caches would be most of the image.
 RUN bash -euo pipefail -c \

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One step of hack/lib/etcdload, whose clients use etcd's Go library.
+ * One step of hack/benchmarks/etcdload, whose clients use etcd's Go library.
  *
  * @param clientCpu the load program's own CPU time for each operation, in microseconds
  */

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Network namespaces that are some time apart (hack/lib/relay). A server's ports are on loopback in
- * all of them, and in the namespace of this process.
+ * Network namespaces that are some time apart (hack/benchmarks/relay). A server's ports are on
+ * loopback in all of them, and in the namespace of this process.
  */
 final class Machines implements AutoCloseable {
     private final Process relay;

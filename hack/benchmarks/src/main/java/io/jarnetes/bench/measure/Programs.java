@@ -89,7 +89,7 @@ public record Programs(
                 main.getName());
     }
 
-    /** The path of one of the programs in Go that hack/lib has for benchmarks. */
+    /** The path of one of the Go programs in hack/benchmarks. */
     public String tool(String name) {
         return peers.resolve(name + "/usr/bin/" + name).toString();
     }

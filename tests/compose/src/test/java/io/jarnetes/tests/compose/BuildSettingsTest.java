@@ -37,7 +37,7 @@ class BuildSettingsTest {
                                 "no_proxy",
                                 "a, .b",
                                 "SCRIPT",
-                                Checkout.path("hack/lib/" + name).toString(),
+                                Checkout.path("hack/lib/image/" + name).toString(),
                                 "DIR",
                                 dir.toString()))
                 .run("bash \"$SCRIPT\" \"$DIR\" \"$DIR/out\" 2>&1");

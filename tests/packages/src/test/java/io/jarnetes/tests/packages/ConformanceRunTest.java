@@ -50,7 +50,7 @@ class ConformanceRunTest {
 
     private Tools.Result run(String script) {
         return Tools.of(Map.of("HACK", HACK.toString(), "DIR", dir.toString()))
-                .run("cd \"$DIR\"; . \"$HACK/lib/specs\"; " + script);
+                .run("cd \"$DIR\"; . \"$HACK/lib/test/specs\"; " + script);
     }
 
     private Tools.Result conformance(String arguments) {

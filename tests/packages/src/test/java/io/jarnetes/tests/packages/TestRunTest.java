@@ -152,7 +152,7 @@ class TestRunTest {
                 "maven-unit.log",
                 (module + ", Time elapsed: 1 s -- in a.ATest\n" + module + "\n").repeat(2));
         write("left-out", "3 ways\n4 lessons\n");
-        Tools.Result result = run("logs=.; . hack/lib/report; print_totals");
+        Tools.Result result = run("logs=.; . hack/lib/test/report; print_totals");
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.output())
                 .endsWith(

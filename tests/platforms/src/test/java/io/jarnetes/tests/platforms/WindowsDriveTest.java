@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.testcontainers.containers.GenericContainer;
 
 /**
- * Linux's Java on a Windows drive, as under Docker Desktop. {@code hack/lib/drive} imitates one.
+ * Linux's Java on a Windows drive, as under Docker Desktop. {@code tests/tools/drive} imitates one.
  */
 @Tag("platforms")
 class WindowsDriveTest {

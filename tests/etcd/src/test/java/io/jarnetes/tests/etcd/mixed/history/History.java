@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The input of {@code hack/lib/porcupine}, which describes the fields.
+ * The input of {@code tests/tools/porcupine}, which describes the fields.
  *
  * @param events what a watch has shown since the cluster's start
  */
