@@ -44,7 +44,7 @@ final class PrepareClasses {
 
     private static final int OLDEST_CACHED = 50;
     private static final int JAVA_8 = 52;
-    private static final String COMMIT = "/io/jarnetes/launcher/commands/commit.txt";
+    private static final String COMMIT = "/io/jarnetes/launcher/cli/commit.txt";
 
     private PrepareClasses() {}
 

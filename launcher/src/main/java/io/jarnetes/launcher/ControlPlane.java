@@ -4,25 +4,31 @@ import io.jarnetes.apiserver.server.KubeApiserver;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.controllermanager.KubeControllerManager;
-import io.jarnetes.launcher.components.CommandLines;
-import io.jarnetes.launcher.components.Component;
-import io.jarnetes.launcher.components.Components;
-import io.jarnetes.launcher.components.EtcdMembers;
-import io.jarnetes.launcher.components.Switches;
-import io.jarnetes.launcher.console.UpConsole;
+import io.jarnetes.launcher.cli.Programs;
+import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.cluster.Component;
+import io.jarnetes.launcher.cluster.Components;
+import io.jarnetes.launcher.cluster.Controls;
+import io.jarnetes.launcher.cluster.EtcdMembers;
+import io.jarnetes.launcher.cluster.Switches;
+import io.jarnetes.launcher.cluster.UpConsole;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.StatusFile;
-import io.jarnetes.launcher.docker.DockerWorkers;
-import io.jarnetes.launcher.faults.Controls;
 import io.jarnetes.launcher.network.Machine;
-import io.jarnetes.launcher.restore.OneCluster;
-import io.jarnetes.launcher.restore.SavedCluster;
-import io.jarnetes.launcher.restore.Staging;
-import io.jarnetes.launcher.restore.Swap;
-import io.jarnetes.launcher.snapshots.Snapshots;
+import io.jarnetes.launcher.reset.Snapshots;
+import io.jarnetes.launcher.snapshot.OneCluster;
+import io.jarnetes.launcher.snapshot.SavedCluster;
+import io.jarnetes.launcher.snapshot.Staging;
+import io.jarnetes.launcher.snapshot.Swap;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.up.AdministratorKey;
+import io.jarnetes.launcher.up.Credentials;
+import io.jarnetes.launcher.up.EnvFile;
+import io.jarnetes.launcher.up.LabContainer;
+import io.jarnetes.launcher.up.ReadyWait;
+import io.jarnetes.launcher.workers.DockerWorkers;
 import io.jarnetes.pki.PkiDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -117,7 +123,7 @@ public final class ControlPlane implements AutoCloseable {
      *
      * @param from the data of a new cluster, which is closed when it has been copied; null for none
      */
-    static ControlPlane start(
+    public static ControlPlane start(
             UpOptions options,
             boolean inLab,
             @Nullable SavedCluster from,
@@ -161,7 +167,7 @@ public final class ControlPlane implements AutoCloseable {
     }
 
     /** Fills a data directory with everything that the components need, without starting them. */
-    static ControlPlane prepare(DataDirectory directory, UpOptions options) {
+    public static ControlPlane prepare(DataDirectory directory, UpOptions options) {
         directory.check(options);
         ControlPlane cluster =
                 place(
@@ -201,7 +207,7 @@ public final class ControlPlane implements AutoCloseable {
     }
 
     /** See {@link LabContainer}. */
-    boolean inLab() {
+    public boolean inLab() {
         return inLab;
     }
 
@@ -362,7 +368,7 @@ public final class ControlPlane implements AutoCloseable {
         return credentials.pki();
     }
 
-    Path dataDir() {
+    public Path dataDir() {
         return directory.path();
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
+import io.jarnetes.launcher.cli.Programs;
 import io.jarnetes.tests.support.MissingList;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -3,8 +3,9 @@ package io.jarnetes.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Invocation;
-import io.jarnetes.launcher.commands.EnvCommand;
-import io.jarnetes.launcher.commands.PkiCommand;
+import io.jarnetes.launcher.cli.EnvCommand;
+import io.jarnetes.launcher.cli.PkiCommand;
+import io.jarnetes.launcher.cli.UpCommand;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.tests.support.OpenSsl;

@@ -3,6 +3,7 @@ package io.jarnetes.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Invocation;
+import io.jarnetes.launcher.cli.UpCommand;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.NotifySocket;
 import java.io.ByteArrayOutputStream;

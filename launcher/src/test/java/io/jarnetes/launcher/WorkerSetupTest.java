@@ -3,8 +3,9 @@ package io.jarnetes.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.launcher.commands.PkiCommand;
-import io.jarnetes.launcher.components.CommandLines;
+import io.jarnetes.launcher.cli.PkiCommand;
+import io.jarnetes.launcher.cli.UpCommand;
+import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;

@@ -1,12 +1,11 @@
 package io.jarnetes.launcher.directory;
 
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.components.ComponentRules;
-import io.jarnetes.launcher.restore.Swap;
+import io.jarnetes.launcher.cluster.ComponentRules;
+import io.jarnetes.launcher.snapshot.Swap;
 import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.launcher.workers.WorkerFiles;
 import io.jarnetes.launcher.workers.WorkerRules;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;

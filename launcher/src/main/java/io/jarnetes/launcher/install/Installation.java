@@ -1,6 +1,6 @@
 package io.jarnetes.launcher.install;
 
-import io.jarnetes.launcher.commands.CommandName;
+import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.os.Platform;
 import java.io.File;
@@ -21,7 +21,7 @@ public record Installation(Path home) {
     /** The system property by which a launcher says that it has started this process. */
     public static final String PROPERTY = "jarnetes.installed";
 
-    static final String LIB = "jarnetes-lib";
+    public static final String LIB = "jarnetes-lib";
     static final String JAR = "jarnetes.jar";
     static final String CACHE = "jarnetes.aot";
 
@@ -31,15 +31,15 @@ public record Installation(Path home) {
         return new Installation(jar.resolve("..").normalize());
     }
 
-    Path folder() {
+    public Path folder() {
         return home.resolve("../..").normalize();
     }
 
-    Path jar() {
+    public Path jar() {
         return home.resolve(JAR);
     }
 
-    Path cache() {
+    public Path cache() {
         return home.resolve(CACHE);
     }
 
@@ -54,7 +54,7 @@ public record Installation(Path home) {
         return named;
     }
 
-    boolean isOnPath() {
+    public boolean isOnPath() {
         String path = System.getenv("PATH");
         return path != null && Stream.of(path.split(File.pathSeparator)).anyMatch(this::isFolder);
     }

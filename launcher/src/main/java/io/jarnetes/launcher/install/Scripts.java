@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /** The text of the launchers, for sh or for cmd. */
-final class Scripts {
+public final class Scripts {
 
-    static final String MARK = "Written by `jarnetes launchers`.";
+    public static final String MARK = "Written by `jarnetes launchers`.";
 
     /** A command and its array of flags; the last one that matches counts. */
     private record Choice(String command, String array) {}
@@ -73,22 +73,22 @@ final class Scripts {
     private final Installation installation;
     private final Path javaHome;
 
-    Scripts(Installation installation, Path javaHome) throws IOException {
+    public Scripts(Installation installation, Path javaHome) throws IOException {
         this.installation = installation;
         this.javaHome = javaHome;
     }
 
-    static String extension(UserShell shell) {
+    public static String extension(UserShell shell) {
         return shell == UserShell.CMD ? ".cmd" : "";
     }
 
-    List<String> programs() {
+    public List<String> programs() {
         List<String> programs = new ArrayList<>(List.of("jarnetes"));
         programs.addAll(flags.get("programs"));
         return programs;
     }
 
-    String text(String program, UserShell shell) {
+    public String text(String program, UserShell shell) {
         String command = program.equals("jarnetes") ? "" : program;
         return shell == UserShell.CMD ? cmd(command) : sh(command);
     }

@@ -28,7 +28,7 @@ public final class Training {
     /** Without this, every start would repeat a training that can't succeed. */
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofHours(1);
 
-    private static final String REHEARSAL = "io.jarnetes.launcher.rehearsal.UpRehearsal";
+    private static final String REHEARSAL = "io.jarnetes.launcher.install.UpRehearsal";
 
     private final Installation installation;
     private final String java;

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Finds what was created, changed and deleted between two revisions, of one store or of two. */
-final class Comparison {
+public final class Comparison {
     /** The types that are written all the time, even if nothing happens. */
-    static final Set<String> NOISE =
+    public static final Set<String> NOISE =
             Set.of("events", "leases", "masterleases", "peerserverleases", "compact_rev_key");
 
     private final TreeCodec codec = TreeCodec.of(Schema.builtIn());
@@ -44,8 +44,8 @@ final class Comparison {
     private final List<Change> changes = new ArrayList<>();
     private int leftOut;
 
-    record Side(Registry registry, long revision) {
-        StoreReader store() {
+    public record Side(Registry registry, long revision) {
+        public StoreReader store() {
             return registry.store();
         }
 
@@ -65,16 +65,16 @@ final class Comparison {
      * @param changes in the order of their revisions
      * @param leftOut how many keys were noise
      */
-    record Result(long from, long to, List<Change> changes, int leftOut) {}
+    public record Result(long from, long to, List<Change> changes, int leftOut) {}
 
-    Comparison(Side from, Side to, Predicate<String> wanted, boolean withNoise) {
+    public Comparison(Side from, Side to, Predicate<String> wanted, boolean withNoise) {
         this.from = from;
         this.to = to;
         this.wanted = wanted;
         this.withNoise = withNoise;
     }
 
-    Result run(Steps steps) {
+    public Result run(Steps steps) {
         Set<String> suspects = new HashSet<>();
         steps.begin("Reading the history");
         long start = Math.max(from.revision(), to.registry().oldest());

@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Chooses and orders the objects that bring back an object or a namespace. */
-final class Export {
+public final class Export {
     private static final String OTHER = "other built-in types";
     private static final String DEFAULT_ACCOUNT = "the default ServiceAccount";
 
@@ -93,7 +93,7 @@ final class Export {
      * @param secrets whether a namespace's Secrets are wanted
      * @param output gets the objects one by one
      */
-    Export(Registry registry, boolean secrets, Consumer<ObjectNode> output) {
+    public Export(Registry registry, boolean secrets, Consumer<ObjectNode> output) {
         this.registry = registry;
         this.names = registry.names();
         this.secrets = secrets;
@@ -104,7 +104,7 @@ final class Export {
      * @param wanted 0 for the newest revision at which the object was intact
      * @return what the user should know, in sentences
      */
-    List<String> run(String key, long wanted) {
+    public List<String> run(String key, long wanted) {
         revision = wanted == 0 ? lastIntact(key) : Revisions.require(registry.store(), wanted);
         Pair pair = registry.store().get(key, revision);
         if (pair == null) {

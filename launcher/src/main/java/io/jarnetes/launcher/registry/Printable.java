@@ -3,7 +3,7 @@ package io.jarnetes.launcher.registry;
 import java.util.regex.Pattern;
 
 /** Keeps what is stored in etcd from controlling a terminal. */
-final class Printable {
+public final class Printable {
     /** Control characters, and those that break a line or reverse the direction of writing. */
     private static final String CONTROLS = "\\p{Cc}\\u2028-\\u202e\\u2066-\\u2069";
 
@@ -12,7 +12,7 @@ final class Printable {
 
     private Printable() {}
 
-    static String line(String text) {
+    public static String line(String text) {
         return escaped(IN_LINE, text);
     }
 

@@ -15,7 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Opens the stores that one command reads, and closes them. */
-final class Registries implements AutoCloseable {
+public final class Registries implements AutoCloseable {
     private final RegistrySource source;
     private final Flag<String> snapshot;
     private final Flag<String> prefix;
@@ -26,7 +26,7 @@ final class Registries implements AutoCloseable {
     private @Nullable Registry main;
     private RegistrySource.@Nullable Source running;
 
-    Registries(
+    public Registries(
             RegistrySource source,
             Flag<String> snapshot,
             Flag<String> prefix,
@@ -38,7 +38,7 @@ final class Registries implements AutoCloseable {
     }
 
     /** The store that the flags name: a backup, or a running etcd. */
-    Registry main() {
+    public Registry main() {
         if (main == null && snapshot.changed()) {
             source.refuseEtcdFlags();
             main = backup(snapshot.get());
@@ -53,14 +53,14 @@ final class Registries implements AutoCloseable {
     }
 
     /** For a command whose arguments name all of its stores. */
-    void refuseMain() {
+    public void refuseMain() {
         source.refuseEtcdFlags();
         if (snapshot.changed()) {
             throw new UserException("--snapshot can't be used with two other backups");
         }
     }
 
-    Registry backup(String path) {
+    public Registry backup(String path) {
         if (path.isEmpty()) {
             throw new UserException("the name of the backup is empty");
         }
@@ -89,12 +89,12 @@ final class Registries implements AutoCloseable {
         }
     }
 
-    List<String> warnings() {
+    public List<String> warnings() {
         return opened.stream().flatMap(registry -> registry.warnings().stream()).toList();
     }
 
     /** Says what to do about a failed read. */
-    String explained(ReadException e) {
+    public String explained(ReadException e) {
         String error = String.valueOf(e.getMessage());
         if (e.reason() == ReadException.Reason.COMPACTED) {
             return "that revision was compacted; `jarnetes registry history` lists the revisions of"

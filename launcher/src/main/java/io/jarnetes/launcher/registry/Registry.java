@@ -33,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Finds the keys that API servers use in etcd, by the names that people use, and reads them. Keys
  * have a char for each byte.
  */
-final class Registry {
+public final class Registry {
 
     private final StoreReader store;
     private final StoredValues values;
@@ -60,22 +60,22 @@ final class Registry {
      * @param by its field managers
      * @param changed the first two names of the fields that it changed
      */
-    record Write(long revision, String event, String by, String changed) {}
+    public record Write(long revision, String event, String by, String changed) {}
 
-    StoreReader store() {
+    public StoreReader store() {
         return store;
     }
 
-    StoredValues values() {
+    public StoredValues values() {
         return values;
     }
 
-    RegistryNames names() {
+    public RegistryNames names() {
         return names;
     }
 
     /** The newest revision when it was first asked for. */
-    long newest() {
+    public long newest() {
         if (newest == 0) {
             newest = Revisions.require(store, 0);
         }
@@ -83,7 +83,7 @@ final class Registry {
     }
 
     /** The oldest revision that can be read. */
-    long oldest() {
+    public long oldest() {
         if (oldest == 0) {
             oldest = Math.max(1, store.compacted(0, newest()));
         }
@@ -109,7 +109,7 @@ final class Registry {
     }
 
     /** The key that a word stands for; if there are several candidates, one that exists. */
-    String key(String word, String namespace) {
+    public String key(String word, String namespace) {
         List<String> keys =
                 names.keys(KeyText.parse(word), namespace.isEmpty() ? "default" : namespace);
         return keys.stream()
@@ -124,7 +124,7 @@ final class Registry {
      * @param word empty for all types
      * @param namespace empty for all
      */
-    Predicate<String> filter(String word, String namespace) {
+    public Predicate<String> filter(String word, String namespace) {
         String prefix = word.isEmpty() ? "" : names.prefix(KeyText.parse(word), "");
         if (!word.isEmpty() && !word.contains("/") && names.type(word).isEmpty()) {
             // It may be an unknown type, or a mistake.
@@ -152,7 +152,7 @@ final class Registry {
      *
      * @throws UserException if it can't be read
      */
-    Content read(Pair pair) {
+    public Content read(Pair pair) {
         try {
             Content content =
                     values.read(KeyText.decoded(pair.key()), Objects.requireNonNull(pair.value()));
@@ -176,7 +176,7 @@ final class Registry {
         }
     }
 
-    void unreadable(String key, String problem) {
+    public void unreadable(String key, String problem) {
         if (unreadable.isEmpty()) {
             firstProblem = problem;
         }
@@ -204,7 +204,7 @@ final class Registry {
         return content == null ? null : content.object();
     }
 
-    RegistryOutput.Side side(String key, long revision) {
+    public RegistryOutput.Side side(String key, long revision) {
         Pair pair = store.get(key, revision);
         ObjectNode object = pair == null ? null : read(pair).object();
         String text = KeyText.of(key);
@@ -221,7 +221,7 @@ final class Registry {
      *
      * @throws UserException if etcd has none
      */
-    List<Write> history(String key) {
+    public List<Write> history(String key) {
         List<Write> writes = new ArrayList<>();
         @Nullable ObjectNode[] last = new ObjectNode[1];
         store.history(
@@ -288,7 +288,7 @@ final class Registry {
     }
 
     /** All keys of the API servers, counted by type. */
-    List<Count> types() {
+    public List<Count> types() {
         Map<String, Count> counts = new TreeMap<>();
         List<RegistryNames.Type> types = names.types();
         store.keys(
@@ -319,7 +319,7 @@ final class Registry {
      *
      * @throws UserException if there are none
      */
-    List<Listed> keys(String word, String namespace) {
+    public List<Listed> keys(String word, String namespace) {
         String prefix = names.prefix(KeyText.parse(word), namespace);
         List<Listed> keys = new ArrayList<>();
         store.values(
@@ -362,7 +362,7 @@ final class Registry {
      *
      * @param revision the requested revision; 0 for the present
      */
-    UserException missing(String key, long revision) {
+    public UserException missing(String key, long revision) {
         List<Pair> writes = writes(key);
         String text = KeyText.of(key);
         if (!writes.isEmpty()) {

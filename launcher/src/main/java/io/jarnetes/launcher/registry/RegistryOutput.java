@@ -28,9 +28,9 @@ import tools.jackson.databind.node.ObjectNode;
  * Prints the results of {@code jarnetes registry}: as text for people, with objects in YAML, or as
  * YAML or JSON for programs. Nothing that it prints has control characters.
  */
-final class RegistryOutput {
+public final class RegistryOutput {
 
-    static final List<String> FORMATS = List.of("text", "yaml", "json");
+    public static final List<String> FORMATS = List.of("text", "yaml", "json");
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final String INDENT = "    ";
@@ -44,7 +44,7 @@ final class RegistryOutput {
      * @param width of the terminal
      * @param managedFields whether to show them in objects
      */
-    RegistryOutput(PrintStream out, String format, int width, boolean managedFields) {
+    public RegistryOutput(PrintStream out, String format, int width, boolean managedFields) {
         this.out = out;
         this.format = format;
         this.width = width;
@@ -56,9 +56,9 @@ final class RegistryOutput {
      *
      * @param object null if it didn't exist then
      */
-    record Side(String key, long revision, @Nullable ObjectNode object) {}
+    public record Side(String key, long revision, @Nullable ObjectNode object) {}
 
-    void types(List<Registry.Count> types) {
+    public void types(List<Registry.Count> types) {
         table(
                 "types",
                 List.of("type", "keys", "prefix"),
@@ -71,7 +71,7 @@ final class RegistryOutput {
                         .toList());
     }
 
-    void keys(List<Registry.Listed> keys) {
+    public void keys(List<Registry.Listed> keys) {
         table(
                 "keys",
                 List.of("key", "revision", "version", "bytes", "encoding"),
@@ -90,14 +90,14 @@ final class RegistryOutput {
         return encoding.encrypted() ? encoding.provider() : encoding.format();
     }
 
-    void history(List<Registry.Write> writes) {
+    public void history(List<Registry.Write> writes) {
         table(
                 "writes",
                 List.of("revision", "event", "by", "changed"),
                 writes.stream().map(RegistryOutput::tree).toList());
     }
 
-    void usage(Usage usage) {
+    public void usage(Usage usage) {
         if (!format.equals("text")) {
             print(tree(usage));
             return;
@@ -112,7 +112,7 @@ final class RegistryOutput {
         }
     }
 
-    void changes(Comparison.Result result) {
+    public void changes(Comparison.Result result) {
         if (!format.equals("text")) {
             print(tree(result));
         } else if (result.changes().isEmpty()) {
@@ -138,14 +138,14 @@ final class RegistryOutput {
     }
 
     /** Prints one of several documents. */
-    void manifest(ObjectNode object) {
+    public void manifest(ObjectNode object) {
         if (!format.equals("json")) {
             out.println("---");
         }
         print(object);
     }
 
-    void object(Pair pair, Content content) {
+    public void object(Pair pair, Content content) {
         ObjectNode object = content.object();
         if (format.equals("text")) {
             out.println("# " + KeyText.of(pair.key()));
@@ -178,7 +178,7 @@ final class RegistryOutput {
         return managedFields ? object : ObjectChanges.withoutManagedFields(object);
     }
 
-    void diff(Side from, Side to) {
+    public void diff(Side from, Side to) {
         ObjectNode before = from.object() == null ? NODES.objectNode() : shown(from.object());
         ObjectNode after = to.object() == null ? NODES.objectNode() : shown(to.object());
         if (!format.equals("text")) {

@@ -8,8 +8,8 @@ import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.etcd.ctl.client.Security;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.backup.Backup;
-import io.jarnetes.launcher.commands.OwnFlags;
-import io.jarnetes.launcher.components.CommandLines;
+import io.jarnetes.launcher.cli.OwnFlags;
+import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.Remembered;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * of these counts: {@code --endpoints}, {@code --data-dir}, etcdctl's environment variables, the
  * default data directory.
  */
-final class RegistrySource {
+public final class RegistrySource {
 
     private static final String ENCRYPTION = Value.ENCRYPTION_FLAG;
 
@@ -57,7 +57,7 @@ final class RegistrySource {
     private final Flag<String> encryption;
     private final Flag<Duration> timeout;
 
-    RegistrySource(OwnFlags flags) {
+    public RegistrySource(OwnFlags flags) {
         dataDir = flags.dataDir("The directory given to `up`.");
         endpoints =
                 flags.strings(
@@ -88,7 +88,7 @@ final class RegistrySource {
                                 + " for a data directory of `up`.");
     }
 
-    static Flag<String> snapshotFlag(OwnFlags flags) {
+    public static Flag<String> snapshotFlag(OwnFlags flags) {
         return flags.string(
                 "snapshot",
                 "",
@@ -101,9 +101,9 @@ final class RegistrySource {
      *
      * @param encryption the file with the encryption keys; null if none is known
      */
-    record Source(ClientConfig etcd, @Nullable Path encryption) {
+    public record Source(ClientConfig etcd, @Nullable Path encryption) {
 
-        StoredValues values() {
+        public StoredValues values() {
             return decryptedBy(encryption);
         }
     }
@@ -117,12 +117,12 @@ final class RegistrySource {
     }
 
     /** Whether a flag names a cluster. */
-    boolean isNamed() {
+    public boolean isNamed() {
         return endpoints.changed() || dataDir.changed();
     }
 
     /** What {@code --data-dir} names, if no cluster runs there. */
-    @Nullable Path stoppedDirectory() {
+    public @Nullable Path stoppedDirectory() {
         boolean stopped =
                 dataDir.changed()
                         && !endpoints.changed()
@@ -131,11 +131,11 @@ final class RegistrySource {
     }
 
     /** For a command that reads only backups. */
-    void refuseEtcdFlags() {
+    public void refuseEtcdFlags() {
         refuseEtcdFlags("--snapshot");
     }
 
-    void refuseEtcdFlags(String other) {
+    public void refuseEtcdFlags(String other) {
         for (Flag<?> flag :
                 List.of(
                         endpoints,
@@ -160,7 +160,7 @@ final class RegistrySource {
      * The keys for a backup. The first of these counts: the flag, {@code --data-dir}, the backup's
      * own, the default data directory, those beside the files in etcdctl's variables.
      */
-    StoredValues valuesOf(Backup backup, Map<String, String> env) {
+    public StoredValues valuesOf(Backup backup, Map<String, String> env) {
         Path keys = Remembered.read(OwnFlags.directory(dataDir)).encryptionConfig();
         if (backup.source().equals(stoppedDirectory())
                 || !dataDir.changed() && backup.encryption() != null) {
@@ -172,7 +172,7 @@ final class RegistrySource {
     }
 
     /** The given flags that lead etcdctl to the same etcd, without the password. */
-    List<String> etcdctlFlags() {
+    public List<String> etcdctlFlags() {
         List<String> words = repeated(List.of(authorities, certificate, key, skipVerify));
         if (endpoints.changed()) {
             words.addFirst("--endpoints=" + String.join(",", endpoints.get()));
@@ -184,7 +184,7 @@ final class RegistrySource {
     }
 
     /** The same for {@code jarnetes registry}. */
-    List<String> registryFlags() {
+    public List<String> registryFlags() {
         List<String> words = etcdctlFlags();
         words.addAll(repeated(List.of(dataDir, encryption)));
         return words;
@@ -197,7 +197,7 @@ final class RegistrySource {
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    Source find(Map<String, String> env) {
+    public Source find(Map<String, String> env) {
         if (timeout.changed() && !timeout.get().isPositive()) {
             throw new UserException("--command-timeout must be longer than 0s");
         }

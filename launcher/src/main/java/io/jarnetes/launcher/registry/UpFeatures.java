@@ -7,7 +7,7 @@ import io.jarnetes.console.ConsoleConfig;
 import io.jarnetes.console.Source;
 import io.jarnetes.console.StoreViews;
 import io.jarnetes.console.http.Feature;
-import io.jarnetes.launcher.commands.OwnFlags;
+import io.jarnetes.launcher.cli.OwnFlags;
 import java.nio.file.Path;
 import java.util.List;
 

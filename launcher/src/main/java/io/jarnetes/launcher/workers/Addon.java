@@ -48,7 +48,7 @@ public enum Addon {
         throw new UserException("--addons %s: choose from %s".formatted(word, choices()));
     }
 
-    static String choices() {
+    public static String choices() {
         return String.join(", ", Stream.of(values()).map(Addon::text).toList()) + ", all or none";
     }
 }

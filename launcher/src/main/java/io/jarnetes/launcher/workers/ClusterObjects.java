@@ -4,7 +4,7 @@ import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.KubeObject;
-import io.jarnetes.launcher.components.CommandLines;
+import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.pki.JoinFiles;
 import java.io.IOException;
 import java.io.InputStream;

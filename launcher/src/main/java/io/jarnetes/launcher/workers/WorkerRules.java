@@ -2,6 +2,7 @@ package io.jarnetes.launcher.workers;
 
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.WorkerOptions;
+import io.jarnetes.launcher.cli.WorkerFlags;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.network.BindAddress;
 import io.jarnetes.launcher.text.UserException;

@@ -8,7 +8,7 @@ import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
-import io.jarnetes.launcher.commands.OwnCommand;
+import io.jarnetes.launcher.cli.OwnCommand;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.node.VolumeProvisioner;

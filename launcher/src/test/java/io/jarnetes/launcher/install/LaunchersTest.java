@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.launcher.Commands;
+import io.jarnetes.launcher.cli.LaunchersCommand;
 import io.jarnetes.os.UserShell;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Tools;

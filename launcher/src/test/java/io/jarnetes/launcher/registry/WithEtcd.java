@@ -7,6 +7,7 @@ import io.jarnetes.base.Invocation;
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
 import io.jarnetes.etcd.server.program.EtcdProgram;
 import io.jarnetes.launcher.Commands;
+import io.jarnetes.launcher.cli.RegistryCommand;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.TestPorts;
 import java.io.ByteArrayInputStream;
@@ -26,8 +27,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An etcd in this process for all tests of a class, and the commands that write and read it. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@SuppressWarnings("NullAway.Init") // set before all tests
+public @TestInstance(TestInstance.Lifecycle.PER_CLASS) @SuppressWarnings(
+        "NullAway.Init") // set before all tests
 abstract class WithEtcd {
     private static final byte[] AES_KEY = new byte[32];
 
@@ -37,7 +38,7 @@ abstract class WithEtcd {
     private final CompletableFuture<Void> stop = new CompletableFuture<>();
     private FutureTask<Integer> etcd;
 
-    Path dir;
+    public Path dir;
 
     @BeforeAll
     void startEtcd(@TempDir Path folder) throws Exception {
@@ -72,7 +73,7 @@ abstract class WithEtcd {
     }
 
     /** The flag for a file with the key of {@link #encrypted}. */
-    String withKeys() throws Exception {
+    public String withKeys() throws Exception {
         return "--encryption-provider-config="
                 + Files.writeString(
                         dir.resolve("keys.yaml"),
@@ -87,12 +88,12 @@ abstract class WithEtcd {
                                 .formatted(Base64.getEncoder().encodeToString(AES_KEY)));
     }
 
-    String save(String name) throws Exception {
+    public String save(String name) throws Exception {
         etcdctl("", "snapshot save", dir.resolve(name).toString());
         return dir.resolve(name).toString();
     }
 
-    static String encrypted(String plain) throws Exception {
+    public static String encrypted(String plain) throws Exception {
         Cipher aes = Cipher.getInstance("AES/CBC/PKCS5Padding");
         aes.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(AES_KEY, "AES"));
         return "k8s:enc:aescbc:v1:key1:"
@@ -100,11 +101,11 @@ abstract class WithEtcd {
                 + new String(aes.doFinal(plain.getBytes(ISO_8859_1)), ISO_8859_1);
     }
 
-    void put(String key, String value) throws Exception {
+    public void put(String key, String value) throws Exception {
         etcdctl(value, "put " + key);
     }
 
-    void etcdctl(String input, String line, String... more) throws Exception {
+    public void etcdctl(String input, String line, String... more) throws Exception {
         EtcdctlProgram program =
                 new EtcdctlProgram(new ByteArrayInputStream(input.getBytes(ISO_8859_1)));
         String limits = " --dial-timeout=1m --command-timeout=1m";
@@ -117,7 +118,7 @@ abstract class WithEtcd {
     }
 
     /** The output and the notes of a command. */
-    String registry(String line, String... more) throws Exception {
+    public String registry(String line, String... more) throws Exception {
         boolean files = String.join(" ", more).matches(".*(--snapshot|\\.db .*\\.db).*");
         String[] words = words(line + (files ? "" : " --command-timeout=1m"), more);
         Commands.Result result = Commands.run(new RegistryCommand(), env, words);
@@ -126,7 +127,7 @@ abstract class WithEtcd {
     }
 
     /** The lines of a table, with one space between columns. */
-    List<String> table(String line, String... more) throws Exception {
+    public List<String> table(String line, String... more) throws Exception {
         return registry(line, more).replaceAll(" +", " ").lines().toList();
     }
 }

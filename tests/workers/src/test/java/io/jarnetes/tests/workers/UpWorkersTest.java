@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Program;
 import io.jarnetes.launcher.Commands;
-import io.jarnetes.launcher.commands.LogsCommand;
-import io.jarnetes.launcher.commands.StatusCommand;
-import io.jarnetes.launcher.commands.StopCommand;
+import io.jarnetes.launcher.cli.LoadCommand;
+import io.jarnetes.launcher.cli.LogsCommand;
+import io.jarnetes.launcher.cli.StatusCommand;
+import io.jarnetes.launcher.cli.StopCommand;
 import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.launcher.docker.DockerWorkers;
-import io.jarnetes.launcher.docker.LoadCommand;
+import io.jarnetes.launcher.workers.DockerWorkers;
 import io.jarnetes.pki.JoinFiles;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.TestPorts;

@@ -4,7 +4,7 @@ import static io.jarnetes.tests.kubernetes.exchange.MixedCluster.Maker.UPSTREAM;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Invocation;
-import io.jarnetes.launcher.registry.RegistryCommand;
+import io.jarnetes.launcher.cli.RegistryCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.launcher.Commands;
-import io.jarnetes.launcher.commands.StatusCommand;
-import io.jarnetes.launcher.commands.StopCommand;
-import io.jarnetes.launcher.faults.MemberCommand;
+import io.jarnetes.launcher.cli.MemberCommand;
+import io.jarnetes.launcher.cli.StatusCommand;
+import io.jarnetes.launcher.cli.StopCommand;
 import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.net.client.WholeResponse;
 import io.jarnetes.tests.support.Eventually;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.launcher.Commands;
-import io.jarnetes.launcher.registry.RegistryCommand;
+import io.jarnetes.launcher.cli.RegistryCommand;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.Tools;
 import java.io.IOException;

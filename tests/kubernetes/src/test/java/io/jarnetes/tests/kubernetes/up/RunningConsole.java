@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Invocation;
-import io.jarnetes.launcher.registry.ConsoleCommand;
+import io.jarnetes.launcher.cli.ConsoleCommand;
 import io.jarnetes.tests.support.Eventually;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -1,0 +1,61 @@
+package io.jarnetes.launcher.cli;
+
+import io.jarnetes.base.flags.Flag;
+import io.jarnetes.launcher.cluster.UpConsole;
+import io.jarnetes.launcher.text.UserException;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The flags of {@code up} for its console. */
+public final class ConsoleFlags {
+    private static final int USUAL_PORT = 7380;
+
+    public enum Mode {
+        ON,
+        READ_ONLY,
+        OFF
+    }
+
+    /**
+     * @param insists whether the user has chosen the port, so that no other will do
+     */
+    public record Choice(Mode mode, int port, boolean insists) {}
+
+    private final Flag<String> mode;
+    private final Flag<Integer> port;
+
+    public ConsoleFlags(OwnFlags flags) {
+        mode =
+                flags.string(
+                        "console",
+                        "on",
+                        "The web console: on, read-only or off. With --temporary it is off unless you ask for it.");
+        port =
+                flags.port(
+                        "console-port",
+                        USUAL_PORT,
+                        "The console's port on 127.0.0.1. Without this flag, a free one is used if the usual one is taken.");
+    }
+
+    /** Null for a temporary control plane without a console, which then opens no further port. */
+    public @Nullable UpConsole console(
+            boolean temporary, boolean ephemeral, boolean inLab, Map<String, String> env) {
+        Mode chosen =
+                switch (mode.get()) {
+                    case "on" ->
+                            temporary && !mode.changed() && !port.changed() ? Mode.OFF : Mode.ON;
+                    case "read-only" -> Mode.READ_ONLY;
+                    case "off" -> Mode.OFF;
+                    default ->
+                            throw new UserException(
+                                    "--console %s: must be on, read-only or off"
+                                            .formatted(mode.get()));
+                };
+        if (chosen == Mode.OFF && port.changed()) {
+            throw new UserException("--console-port has no use with --console=off");
+        }
+        Choice choice =
+                new Choice(chosen, ephemeral && !port.changed() ? 0 : port.get(), port.changed());
+        return temporary && chosen == Mode.OFF ? null : new UpConsole(choice, inLab, env);
+    }
+}

@@ -1,0 +1,138 @@
+package io.jarnetes.launcher.cli;
+
+import io.jarnetes.base.Invocation;
+import io.jarnetes.base.flags.Flag;
+import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.directory.DirectoryLock;
+import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.os.Platform;
+import io.jarnetes.os.UserShell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
+
+/**
+ * {@code jarnetes env}: prints the export lines of the control plane that runs on a data directory.
+ */
+public final class EnvCommand extends OwnCommand {
+
+    private static final String USAGE =
+            """
+            Usage: jarnetes env [--data-dir DIR] [--wait SECONDS] [--shell SHELL]
+
+            Prints the variables that kubectl and etcdctl need. To set them:
+
+              sh:          eval "$(jarnetes env)"
+              fish:        jarnetes env | source
+              powershell:  jarnetes env | Invoke-Expression
+              cmd:         jarnetes env > env.cmd && env.cmd
+            """;
+
+    /** A line of {@code jarnetes.env}; a quoted path may have line breaks. */
+    private static final Pattern EXPORT =
+            Pattern.compile("(?m)^export (\\w+)=((?:'[^']*+'|\\\\'|[^'\n]++)*+)");
+
+    private static final Pattern QUOTING = Pattern.compile("'([^']*+)'|\\\\(')");
+
+    /** How paths begin in a lab's file. */
+    private static final String IN_LAB = "\"$JARNETES_DATA/";
+
+    private static final long LOOK_NANOS = 20_000_000;
+
+    private final Flag<String> dataDir = flags.dataDir("The directory given to `up`.");
+    private final Flag<Double> wait =
+            flags.seconds("wait", 0, "Seconds to wait for a control plane that starts.");
+    private final Flag<String> shell =
+            flags.string(
+                    "shell",
+                    "",
+                    "sh, fish, powershell or cmd; by default, the one that calls this.");
+
+    public EnvCommand() {
+        super("env", USAGE);
+    }
+
+    @Override
+    protected int run(Invocation invocation, List<String> words) {
+        flagsOnly(words);
+        Path dir = OwnFlags.directory(dataDir);
+        UserShell wanted = shell();
+        long end = System.nanoTime() + (long) (wait.get() * 1e9);
+        Optional<String> text = ready(dir);
+        while (text.isEmpty() && System.nanoTime() < end && !invocation.stop().isDone()) {
+            LockSupport.parkNanos(LOOK_NANOS);
+            text = ready(dir);
+        }
+        if (text.isEmpty()) {
+            throw new UserException(notReady(dir));
+        }
+        invocation.out().print(translated(text.get(), dir, wanted));
+        return 0;
+    }
+
+    private UserShell shell() {
+        if (!shell.changed()) {
+            return Platform.current().shell();
+        }
+        return UserShell.named(shell.get())
+                .orElseThrow(() ->
+                        new UserException(
+                                "--shell %s: must be sh, fish, powershell or cmd"
+                                        .formatted(shell.get())));
+    }
+
+    /**
+     * @param text of the directory's {@code jarnetes.env}
+     */
+    static String translated(String text, Path dir, UserShell shell) {
+        if (shell == UserShell.SH) {
+            return text;
+        }
+        Map<String, String> variables = new LinkedHashMap<>();
+        EXPORT.matcher(text)
+                .results()
+                .forEach(line -> variables.put(line.group(1), value(line.group(2), dir)));
+        return new ShellSyntax(shell).exports(variables);
+    }
+
+    private static String value(String word, Path dir) {
+        return word.startsWith(IN_LAB)
+                ? dir.resolve(word.substring(IN_LAB.length(), word.length() - 1)).toString()
+                : QUOTING.matcher(word).replaceAll("$1$2");
+    }
+
+    private String notReady(Path dir) {
+        if (!DirectoryLock.isHeld(dir)) {
+            return DataDirectory.nothingRuns(dir);
+        }
+        return "the control plane on %s isn't ready yet; %s"
+                .formatted(
+                        dir,
+                        wait.get() > 0
+                                ? "time ran out, but it goes on starting: try a longer --wait"
+                                : "--wait 60 waits for it");
+    }
+
+    private static Optional<String> ready(Path dir) {
+        if (!DirectoryLock.isReady(dir)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Files.readString(DataDirectory.envFile(dir)));
+        } catch (NoSuchFileException e) {
+            // The file is deleted when the control plane begins to stop.
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new UserException("the variables can't be read: " + Sentence.of(e), e);
+        }
+    }
+}

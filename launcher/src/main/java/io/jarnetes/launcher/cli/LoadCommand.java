@@ -1,0 +1,121 @@
+package io.jarnetes.launcher.cli;
+
+import io.jarnetes.base.Invocation;
+import io.jarnetes.base.flags.Flag;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.workers.ClusterLabel;
+import io.jarnetes.launcher.workers.Docker;
+import io.jarnetes.launcher.workers.Scratch;
+import java.io.File;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** {@code jarnetes load}: copies local images into the workers. */
+public final class LoadCommand extends OwnCommand {
+
+    private static final String USAGE =
+            """
+            Usage: jarnetes load IMAGE ... [--data-dir DIR | --cluster NAME]
+
+            Copies images from Docker into all workers, so that Pods can use them without a registry.
+            """;
+
+    private static final String VARIABLE = "JARNETES_CLUSTER";
+
+    private final Docker docker;
+    private final Flag<String> dataDir = flags.dataDir("The directory given to `up --workers`.");
+    private final Flag<String> cluster =
+            flags.string(
+                    "cluster",
+                    "",
+                    "The compose project of a lab with workers; or set " + VARIABLE + ".");
+
+    public LoadCommand() {
+        this(Docker.USUAL);
+    }
+
+    public LoadCommand(Docker docker) {
+        super("load", USAGE);
+        this.docker = docker;
+    }
+
+    @Override
+    protected int run(Invocation invocation, List<String> images) throws IOException {
+        if (images.isEmpty()) {
+            throw new UserException("`load` needs the name of an image");
+        }
+        List<String> containers = containers(invocation.env());
+        List<String> tagged = images.stream().map(this::tagged).toList();
+        for (String container : containers) {
+            copy(tagged, container, invocation.stop());
+            invocation.out().println("loaded " + String.join(", ", tagged) + " into " + container);
+        }
+        if (tagged.stream().anyMatch(image -> image.endsWith(":latest"))) {
+            invocation
+                    .err()
+                    .println(
+                            "Pods pull the tag `latest` anyway, unless they have imagePullPolicy: IfNotPresent");
+        }
+        return 0;
+    }
+
+    private List<String> containers(Map<String, String> env) {
+        if (cluster.changed() && dataDir.changed()) {
+            throw new UserException("`load` takes --data-dir or --cluster, not both");
+        }
+        docker.requireEngine();
+        String lab = dataDir.changed() ? "" : chosen(cluster, env.getOrDefault(VARIABLE, ""));
+        Path dir = OwnFlags.directory(dataDir);
+        List<String> containers =
+                (lab.isEmpty() ? ClusterLabel.of(dir) : new ClusterLabel(lab)).containers(docker);
+        if (containers.isEmpty()) {
+            throw new UserException(
+                    "%s has no workers; start them with `jarnetes up --workers 2`, or name a running lab with --cluster"
+                            .formatted(lab.isEmpty() ? dir : lab));
+        }
+        return containers;
+    }
+
+    /** Docker would save all tags of a name that has none, and no name for an ID or a digest. */
+    private String tagged(String image) {
+        String name = image.lastIndexOf(':') > image.lastIndexOf('/') ? image : image + ":latest";
+        if (name.contains("sha256:") || docker.inspect("image", name, "{{.Id}}").isEmpty()) {
+            throw new UserException(
+                    "Docker has no image with the tag %s; build, pull or tag it first"
+                            .formatted(name));
+        }
+        return name;
+    }
+
+    private void copy(List<String> images, String container, CompletableFuture<Void> stop)
+            throws IOException {
+        try (Scratch scratch = Scratch.create()) {
+            File errors = scratch.dir().resolve("errors").toFile();
+            ProcessBuilder save =
+                    docker.command(
+                            Stream.concat(Stream.of("save", "--"), images.stream()).toList());
+            ProcessBuilder load =
+                    docker.command(List.of("exec", "--interactive", container, "worker", "load"));
+            save.redirectError(Redirect.appendTo(errors));
+            load.redirectError(Redirect.appendTo(errors)).redirectOutput(Redirect.DISCARD);
+            boolean ok = true;
+            for (Process process : ProcessBuilder.startPipeline(List.of(save, load))) {
+                ok &= Docker.await(process, stop::isDone) && process.exitValue() == 0;
+            }
+            if (!ok) {
+                throw new UserException(
+                        "not loaded into %s: %s"
+                                .formatted(
+                                        container,
+                                        stop.isDone()
+                                                ? "stopped"
+                                                : Docker.oneLine(Docker.end(errors))));
+            }
+        }
+    }
+}

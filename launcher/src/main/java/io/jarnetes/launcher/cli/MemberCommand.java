@@ -1,0 +1,67 @@
+package io.jarnetes.launcher.cli;
+
+import io.jarnetes.base.Invocation;
+import io.jarnetes.base.flags.Flag;
+import io.jarnetes.base.probe.MemberAction;
+import io.jarnetes.launcher.cluster.ControlClient;
+import io.jarnetes.launcher.cluster.MemberFaults;
+import io.jarnetes.launcher.text.UserException;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** {@code jarnetes member}: what the buttons of the console's view Raft do. */
+public final class MemberCommand extends OwnCommand {
+    private static final String USAGE =
+            """
+            Usage: jarnetes member ACTION [NAME...] [--data-dir DIR]
+
+            Breaks and mends a running `up`. A NAME is a member of etcd (etcd-2, or just 2), another
+            component (kube-scheduler), a simulated node (node-1), or all of those (node).
+
+              stop, start      ends it in order; starts it, without waiting until it is ready
+              mend             undoes all faults, and starts all that is stopped
+
+            Only for members of etcd:
+
+              kill             ends it without handing over its leadership or saving its database
+              pause, unpause   stops its clock; it answers neither members nor clients
+              cut, connect     lets nothing pass between it and the other members
+              slow, unslow     delays its traffic with the other members by %d ms each way
+            """
+                    .formatted(MemberFaults.DELAY.toMillis());
+
+    private final Flag<String> dataDir = flags.dataDir("The directory given to `up`.");
+
+    public MemberCommand() {
+        super("member", USAGE);
+    }
+
+    @Override
+    public List<String> words() {
+        return Stream.of(MemberAction.values()).map(MemberAction::word).toList();
+    }
+
+    @Override
+    protected int run(Invocation invocation, List<String> words) {
+        MemberAction action =
+                words.stream()
+                        .findFirst()
+                        .flatMap(MemberAction::of)
+                        .orElseThrow(() ->
+                                new UserException(
+                                        "the first word must be one of "
+                                                + String.join(", ", words())));
+        List<String> members =
+                words.stream()
+                        .skip(1)
+                        .map(word -> word.matches("[0-9]+") ? "etcd-" + word : word)
+                        .toList();
+        if (members.isEmpty() && action != MemberAction.MEND) {
+            throw new UserException(
+                    "name a member, as in `jarnetes member %s etcd-2`".formatted(action.word()));
+        }
+        ControlClient.of(OwnFlags.directory(dataDir), invocation, name())
+                .send(action.word(), members);
+        return 0;
+    }
+}

@@ -1,0 +1,329 @@
+package io.jarnetes.launcher.cli;
+
+import io.jarnetes.base.Invocation;
+import io.jarnetes.base.flags.Flag;
+import io.jarnetes.console.usage.Usage;
+import io.jarnetes.console.usage.UsageMeter;
+import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.etcd.ctl.reader.ReadException;
+import io.jarnetes.launcher.backup.Revisions;
+import io.jarnetes.launcher.backup.Steps;
+import io.jarnetes.launcher.registry.Comparison;
+import io.jarnetes.launcher.registry.Export;
+import io.jarnetes.launcher.registry.Printable;
+import io.jarnetes.launcher.registry.Registries;
+import io.jarnetes.launcher.registry.Registry;
+import io.jarnetes.launcher.registry.RegistryOutput;
+import io.jarnetes.launcher.registry.RegistrySource;
+import io.jarnetes.launcher.text.CommandName;
+import io.jarnetes.launcher.text.Suggestion;
+import io.jarnetes.launcher.text.Terminal;
+import io.jarnetes.launcher.text.UserException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code jarnetes registry}: shows as objects what API servers store in etcd. */
+public final class RegistryCommand extends OwnCommand {
+
+    private static final String USAGE =
+            """
+            Usage:
+              jarnetes registry ls [TYPE] [-n NAMESPACE]
+              jarnetes registry get OBJECT [--rev REVISION]
+              jarnetes registry history OBJECT
+              jarnetes registry diff OBJECT [REVISION [REVISION]]
+              jarnetes registry du [TYPE] [-n NAMESPACE] [--top N]
+              jarnetes registry changes [FROM [TO]] [--type TYPE] [-n NAMESPACE] [--all]
+              jarnetes registry export OBJECT [--rev REVISION] [--secrets]
+
+            Shows what API servers keep in etcd or in a backup of it, whether it is JSON, protobuf or
+            encrypted: `ls` the keys, `get` an object, `history` who wrote it when, and `diff` what a
+            write changed, the last one unless revisions are given.
+
+            `du` shows what fills etcd. `changes` lists what was created, changed and deleted; FROM
+            and TO are revisions or backups, and without them the oldest and the newest revision.
+            `export` prints an object for `kubectl apply -f -`, and a namespace with its content;
+            if it is deleted, as it was before.
+
+            OBJECT is a key, /registry/deployments/default/web, or what kubectl would take:
+            deploy/web, deployments/default/web, deploy web, ns/shop.
+            """;
+
+    private static final Map<String, Integer> MOST_WORDS =
+            Map.of("ls", 1, "get", 2, "history", 2, "diff", 4, "du", 1, "changes", 2, "export", 2);
+
+    private static final String REVISION = "[1-9][0-9]{0,17}";
+
+    private final RegistrySource source = new RegistrySource(flags);
+    private final Flag<String> snapshot = RegistrySource.snapshotFlag(flags);
+    private final Flag<String> prefix =
+            flags.string(
+                    "etcd-prefix", "", "The API server's --etcd-prefix; without it, it is found.");
+    private final Flag<String> namespace =
+            flags.string("namespace", "", "The namespace of names without one.");
+    private final Flag<Long> revision =
+            flags.revision("rev", "The object as of this revision of etcd.");
+    private final Flag<String> output = flags.string("output", "text", "text, yaml or json.");
+    private final Flag<Boolean> managedFields =
+            flags.bool("show-managed-fields", false, "Show metadata.managedFields too.");
+    private final Flag<Integer> top =
+            flags.number("top", 10, 1, 10_000, "How many rows each table of `du` has.");
+    private final Flag<String> type = flags.string("type", "", "Only the changes of this type.");
+    private final Flag<Boolean> all =
+            flags.bool("all", false, "The changes of Leases, Events and heartbeats too.");
+    private final Flag<Boolean> secrets =
+            flags.bool("secrets", false, "Export a namespace's Secrets too.");
+
+    public RegistryCommand() {
+        super("registry", USAGE);
+        flags.shorthand('n', namespace);
+        flags.shorthand('o', output);
+    }
+
+    @Override
+    public List<String> words() {
+        return List.of("ls", "get", "history", "diff", "du", "changes", "export");
+    }
+
+    @Override
+    protected int run(Invocation invocation, List<String> words) {
+        String command = check(words);
+        List<String> rest = words.subList(1, words.size());
+        RegistryOutput out =
+                new RegistryOutput(
+                        invocation.out(),
+                        output.get(),
+                        Terminal.width(invocation),
+                        managedFields.get());
+        CommandName name = CommandName.of(invocation.env());
+        Consumer<String> notes =
+                note -> invocation.err().println("registry: " + Printable.line(name.in(note)));
+        try (Registries stores = new Registries(source, snapshot, prefix, invocation)) {
+            try {
+                switch (command) {
+                    case "ls" -> ls(stores.main(), rest, out);
+                    case "du" -> du(stores.main(), rest, invocation, out);
+                    case "changes" -> changes(stores, rest, invocation, out, notes);
+                    case "export" -> export(stores.main(), rest, invocation, out, notes);
+                    default -> object(command, stores.main(), rest, out);
+                }
+            } catch (ReadException e) {
+                throw new UserException(Printable.line(stores.explained(e)), e);
+            } catch (UserException e) {
+                throw new UserException(Printable.line(String.valueOf(e.getMessage())), e);
+            }
+            stores.warnings().forEach(notes);
+            return 0;
+        }
+    }
+
+    private String check(List<String> words) {
+        String commands = String.join(", ", words());
+        if (words.isEmpty()) {
+            throw new UserException(
+                    "`registry` needs one of %s; `jarnetes registry --help` explains them"
+                            .formatted(commands));
+        }
+        String command = words.getFirst();
+        Integer most = MOST_WORDS.get(command);
+        if (most == null) {
+            String close = Suggestion.of(command, words());
+            throw new UserException(
+                    "unknown command \"%s\"%s"
+                            .formatted(command, close.isEmpty() ? ": " + commands : close));
+        }
+        boolean wholeNamespace = command.equals("export") && namespace.changed();
+        if (words.size() == 1 && !command.matches("ls|du|changes") && !wholeNamespace) {
+            throw new UserException(
+                    "`registry %s` needs an object, such as deployments/default/web"
+                            .formatted(command));
+        }
+        if (words.size() - 1 > most) {
+            throw unexpected(command, words.getLast());
+        }
+        if (!RegistryOutput.FORMATS.contains(output.get())) {
+            throw new UserException(
+                    "--output %s: must be text, yaml or json".formatted(output.get()));
+        }
+        if (revision.changed() && !command.matches("get|export")) {
+            throw new UserException(
+                    "--rev is for `registry get` and `export`; `diff` and `changes` take revisions"
+                            + " as arguments");
+        }
+        if (managedFields.changed() && command.matches("du|changes|export")) {
+            throw new UserException("--show-managed-fields is for `registry get` and `diff`");
+        }
+        Map.<Flag<?>, String>of(top, "du", type, "changes", all, "changes", secrets, "export")
+                .forEach((flag, owner) -> {
+                    if (flag.changed() && !owner.equals(command)) {
+                        throw new UserException(
+                                "--%s is for `registry %s`".formatted(flag.name(), owner));
+                    }
+                });
+        return command;
+    }
+
+    private static UserException unexpected(String command, String word) {
+        return new UserException(
+                "`registry %s` takes no argument \"%s\"; `jarnetes registry --help` shows its usage"
+                        .formatted(command, word));
+    }
+
+    private void ls(Registry registry, List<String> words, RegistryOutput out) {
+        if (words.isEmpty() && namespace.get().isEmpty()) {
+            out.types(registry.types());
+        } else if (words.isEmpty()) {
+            throw new UserException(
+                    "`registry ls` needs a type with --namespace: `jarnetes registry ls pods -n %s`"
+                            .formatted(namespace.get()));
+        } else {
+            out.keys(registry.keys(words.getFirst(), namespace.get()));
+        }
+    }
+
+    private void du(
+            Registry registry, List<String> words, Invocation invocation, RegistryOutput out) {
+        Usage usage;
+        try (Steps steps = new Steps(invocation)) {
+            steps.begin("Measuring");
+            usage =
+                    new UsageMeter(
+                                    registry.store(),
+                                    registry.values(),
+                                    registry.names(),
+                                    registry.filter(String.join("", words), namespace.get()),
+                                    top.get(),
+                                    steps::reached)
+                            .measure(registry.newest());
+        }
+        usage.problems().forEach(problem -> registry.unreadable(problem, problem));
+        out.usage(usage);
+    }
+
+    private void changes(
+            Registries stores,
+            List<String> words,
+            Invocation invocation,
+            RegistryOutput out,
+            Consumer<String> notes) {
+        if (words.size() == 2 && words.stream().noneMatch(word -> word.matches("[0-9]+"))) {
+            stores.refuseMain();
+        }
+        Comparison.Side to =
+                words.size() < 2
+                        ? new Comparison.Side(stores.main(), stores.main().newest())
+                        : side(stores, words.getLast());
+        Comparison.Side from =
+                words.isEmpty()
+                        ? new Comparison.Side(to.registry(), to.registry().oldest())
+                        : side(stores, words.getFirst());
+        if (from.store() == to.store() && from.revision() > to.revision()) {
+            throw new UserException("`registry changes` takes the earlier revision first");
+        }
+        boolean noise =
+                all.get()
+                        || to.registry()
+                                .names()
+                                .type(type.get())
+                                .filter(named -> Comparison.NOISE.contains(named.name()))
+                                .isPresent();
+        Comparison.Result result;
+        try (Steps steps = new Steps(invocation)) {
+            result =
+                    new Comparison(
+                                    from,
+                                    to,
+                                    to.registry().filter(type.get(), namespace.get()),
+                                    noise)
+                            .run(steps);
+        }
+        out.changes(result);
+        if (result.leftOut() > 0) {
+            notes.accept(
+                    "Leases, Events and heartbeats left out: %d; --all shows them"
+                            .formatted(result.leftOut()));
+        }
+    }
+
+    private static Comparison.Side side(Registries stores, String word) {
+        if (!word.matches("[0-9]+")) {
+            Registry backup = stores.backup(word);
+            return new Comparison.Side(backup, backup.newest());
+        }
+        Registry registry = stores.main();
+        return new Comparison.Side(registry, Revisions.require(registry.store(), revision(word)));
+    }
+
+    private void export(
+            Registry registry,
+            List<String> words,
+            Invocation invocation,
+            RegistryOutput out,
+            Consumer<String> notes) {
+        if (words.size() > 1 && words.getFirst().contains("/")) {
+            throw unexpected("export", words.getLast());
+        }
+        String object = words.isEmpty() ? "namespaces/" + namespace.get() : String.join("/", words);
+        Consumer<ObjectNode> printer =
+                manifest -> {
+                    if (invocation.stop().isDone()) {
+                        throw new UserException("interrupted");
+                    }
+                    out.manifest(manifest);
+                };
+        new Export(registry, secrets.get(), printer)
+                .run(registry.key(object, namespace.get()), revision.get())
+                .forEach(notes);
+    }
+
+    private void object(String command, Registry registry, List<String> words, RegistryOutput out) {
+        // Like kubectl, accepts `deploy web` for `deploy/web`.
+        boolean apart = words.size() > 1 && !words.getFirst().contains("/");
+        String object = apart ? words.get(0) + "/" + words.get(1) : words.getFirst();
+        String key = registry.key(object, namespace.get());
+        switch (command) {
+            case "get" -> get(registry, key, out);
+            case "history" -> out.history(registry.history(key));
+            default -> diff(registry, key, words.subList(apart ? 2 : 1, words.size()), out);
+        }
+    }
+
+    private void get(Registry registry, String key, RegistryOutput out) {
+        Pair found = registry.store().get(key, revision.get());
+        if (found == null) {
+            throw registry.missing(key, revision.get());
+        }
+        out.object(found, registry.read(found));
+    }
+
+    private static long revision(String word) {
+        if (!word.matches(REVISION)) {
+            throw new UserException(
+                    "\"%s\" isn't a revision: `registry history` lists those of an object"
+                            .formatted(word));
+        }
+        return Long.parseLong(word);
+    }
+
+    private static void diff(
+            Registry registry, String key, List<String> revisions, RegistryOutput out) {
+        List<Long> chosen = new ArrayList<>();
+        revisions.forEach(word -> chosen.add(revision(word)));
+        if (chosen.isEmpty()) {
+            long last = registry.history(key).getLast().revision();
+            chosen.addAll(List.of(last - 1, last));
+        } else if (chosen.size() == 1) {
+            // Reading this key tells the revision, even to a user who may read no others.
+            chosen.add(registry.store().keys(key, 0, _ -> {}));
+        }
+        RegistryOutput.Side then = registry.side(key, chosen.getFirst());
+        RegistryOutput.Side now = registry.side(key, chosen.getLast());
+        if (then.object() == null && now.object() == null) {
+            throw registry.missing(key, now.revision());
+        }
+        out.diff(then, now);
+    }
+}

@@ -1,0 +1,171 @@
+package io.jarnetes.launcher.cli;
+
+import io.jarnetes.base.Invocation;
+import io.jarnetes.base.flags.Flag;
+import io.jarnetes.etcd.ctl.text.Humanize;
+import io.jarnetes.etcd.storage.disk.Disk;
+import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.snapshot.ClusterSnapshots;
+import io.jarnetes.launcher.snapshot.Settings;
+import io.jarnetes.launcher.snapshot.SnapshotFile;
+import io.jarnetes.launcher.snapshot.Swap;
+import io.jarnetes.launcher.text.Columns;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.os.Platform;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code jarnetes snapshot}: its words, and the folder of named snapshots. */
+public final class SnapshotCommand extends OwnCommand {
+
+    private static final String USAGE =
+            """
+            Usage: jarnetes snapshot save [NAME|FILE] | list | restore NAME|FILE
+
+            Saves and restores the cluster of `up`, whether it runs or not. A NAME has no dot or
+            slash, and stands for snapshots/NAME.zip in the data directory.
+
+              save      writes etcd's snapshot and the keys of its Secrets into one private file,
+                        from which `jarnetes up --from FILE` also starts a new cluster
+              list      shows the named snapshots, and the data that restores have replaced
+              restore   also takes a snapshot of etcdctl, or the folder of a stopped member. A
+                        running control plane restarts in place, and its clients list again
+            """;
+
+    private static final String SUFFIX = ".zip";
+    private static final String NAME = "[^./\\\\]+";
+
+    private final Flag<String> dataDir = flags.dataDir("The directory given to `up`.");
+    private final Flag<String> encryption =
+            flags.string(
+                    "encryption-provider-config",
+                    "",
+                    "For restore: the keys of a snapshot that has none, if this cluster lacks them.");
+
+    public SnapshotCommand() {
+        super("snapshot", USAGE);
+    }
+
+    @Override
+    public List<String> words() {
+        return List.of("save", "list", "restore");
+    }
+
+    @Override
+    protected int run(Invocation invocation, List<String> words) throws IOException {
+        String verb = words.isEmpty() ? "" : words.getFirst();
+        if (!words().contains(verb)) {
+            throw new UserException("the first word must be one of " + String.join(", ", words()));
+        }
+        if (words.size() > (verb.equals("list") ? 1 : 2)) {
+            throw new UserException(
+                    "`snapshot %s` has no use for \"%s\"".formatted(verb, words.getLast()));
+        }
+        if (encryption.changed() && !verb.equals("restore")) {
+            throw new UserException("--" + encryption.name() + " is only for `snapshot restore`");
+        }
+        Path dir = OwnFlags.directory(dataDir);
+        String word = words.size() > 1 ? words.getLast() : "";
+        switch (verb) {
+            case "save" -> save(dir, word, invocation);
+            case "restore" -> restore(dir, word, invocation);
+            default -> list(dir, invocation);
+        }
+        return 0;
+    }
+
+    private static ClusterSnapshots cluster(Path dir, Invocation invocation) {
+        Remembered remembered = Remembered.read(dir);
+        if (!remembered.exists()) {
+            throw new UserException(
+                    dir
+                            + " holds no cluster; name another with --data-dir, or start one from a snapshot with `jarnetes up --from FILE`");
+        }
+        return new ClusterSnapshots(dir, remembered, invocation);
+    }
+
+    private static Path named(Path dir, String name) {
+        return DataDirectory.snapshots(dir).resolve(name + SUFFIX);
+    }
+
+    private static void save(Path dir, String word, Invocation invocation) throws IOException {
+        ClusterSnapshots cluster = cluster(dir, invocation);
+        Instant now = Instant.now();
+        String name =
+                word.isEmpty()
+                        ? DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss")
+                                .format(now.atOffset(ZoneOffset.UTC))
+                        : word;
+        Path file =
+                name.matches(NAME) ? named(dir, name) : Path.of(name).toAbsolutePath().normalize();
+        if (name.matches(NAME)) {
+            Platform.current().createPrivateDirectories(DataDirectory.snapshots(dir));
+        }
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new UserException(file + " is not a regular file; name one, such as backup.zip");
+        }
+        if (!Files.isDirectory(file.resolveSibling(""))) {
+            throw new UserException(file + " can't be written: its folder doesn't exist");
+        }
+        long revision = cluster.save(file, now);
+        invocation
+                .out()
+                .printf(
+                        "saved revision %s in %s (%s); whoever has this file can read the cluster's Secrets%n",
+                        revision, file, Humanize.bytes(Files.size(file)));
+    }
+
+    private void restore(Path dir, String word, Invocation invocation) {
+        if (word.isEmpty()) {
+            throw new UserException(
+                    "name a snapshot; `jarnetes snapshot list` shows those that have a name");
+        }
+        boolean isName = word.matches(NAME) && Files.exists(named(dir, word));
+        if (!isName && word.matches(NAME) && !Files.exists(Path.of(word))) {
+            throw new UserException(
+                    "there is no snapshot or file \"%s\"; `jarnetes snapshot list` shows the names"
+                            .formatted(word));
+        }
+        cluster(dir, invocation)
+                .restore(
+                        isName ? named(dir, word) : Path.of(word),
+                        encryption.changed() ? Path.of(encryption.get()) : null);
+    }
+
+    private static void list(Path dir, Invocation invocation) throws IOException {
+        List<List<String>> rows = new ArrayList<>();
+        for (String name : Disk.real().list(DataDirectory.snapshots(dir))) {
+            if (name.endsWith(SUFFIX)) {
+                Path file = DataDirectory.snapshots(dir).resolve(name);
+                Optional<Settings> settings = SnapshotFile.settings(file);
+                rows.add(
+                        List.of(
+                                name.substring(0, name.length() - SUFFIX.length()),
+                                settings.map(known -> known.saved().toString())
+                                        .orElse("unreadable"),
+                                settings.map(known -> String.valueOf(known.revision())).orElse("-"),
+                                Humanize.bytes(Files.size(file)),
+                                file.toString()));
+            }
+        }
+        rows.sort(Comparator.comparing(row -> row.get(1)));
+        if (rows.isEmpty()) {
+            invocation.out().println("no snapshots in " + DataDirectory.snapshots(dir));
+        } else {
+            rows.addFirst(List.of("NAME", "SAVED", "REVISION", "SIZE", "FILE"));
+            invocation.out().print(Columns.text(rows, Integer.MAX_VALUE));
+        }
+        new Swap(dir)
+                .replaced()
+                .forEach(folder -> invocation.out().println("replaced by a restore: " + folder));
+    }
+}

@@ -1,0 +1,392 @@
+package io.jarnetes.launcher.cli;
+
+import io.jarnetes.base.Invocation;
+import io.jarnetes.base.ServiceManager;
+import io.jarnetes.base.flags.Flag;
+import io.jarnetes.launcher.ControlPlane;
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.cluster.UpConsole;
+import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.directory.DirectoryLock;
+import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.network.BindAddress;
+import io.jarnetes.launcher.network.Hosts;
+import io.jarnetes.launcher.snapshot.OneCluster;
+import io.jarnetes.launcher.snapshot.SavedCluster;
+import io.jarnetes.launcher.text.CommandName;
+import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.launcher.text.Terminal;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.up.Detached;
+import io.jarnetes.launcher.up.LabContainer;
+import io.jarnetes.launcher.up.Owner;
+import io.jarnetes.launcher.up.PrintedCommands;
+import io.jarnetes.launcher.up.ReadyText;
+import io.jarnetes.launcher.up.StartLog;
+import io.jarnetes.launcher.workers.DockerWorkers;
+import io.jarnetes.os.Platform;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** {@code jarnetes up}: runs everything in one process. */
+public final class UpCommand extends OwnCommand {
+
+    private static final String USAGE =
+            """
+            Usage: jarnetes up [FLAGS]
+
+            Starts etcd, kube-apiserver, kube-controller-manager, kube-scheduler and simulated
+            nodes in one process, and stays in the foreground until Ctrl-C, unless it has --detach.
+            A component that ends is started again, unless it can't recover, as with a full disk. With
+            --workers, Pods run in real containers.
+            """;
+
+    private static final List<String> MEDIA_TYPES =
+            List.of(UpOptions.JSON, "application/vnd.kubernetes.protobuf");
+
+    private final Flag<String> dataDir = flags.dataDir("Directory for all data, keys and logs.");
+    private final Flag<Integer> members =
+            flags.number(
+                    "members",
+                    UpOptions.MEMBERS,
+                    1,
+                    UpOptions.MOST_MEMBERS,
+                    "Number of etcd members; a restart can't change it.");
+    private final Flag<Integer> nodes =
+            flags.number(
+                    "nodes", UpOptions.NODES, 0, Integer.MAX_VALUE, "Number of simulated nodes.");
+    private final WorkerFlags workers = new WorkerFlags(flags);
+    private final UpComponentFlags components = new UpComponentFlags(flags);
+    private final Flag<String> bindAddress =
+            flags.string(
+                    "bind-address",
+                    UpOptions.LOOPBACK,
+                    "Where the API server and etcd's client ports listen: an address of this"
+                            + " machine, or 0.0.0.0 for all of them.");
+    private final Flag<List<String>> sans =
+            flags.strings(
+                    "san",
+                    List.of(),
+                    "Additional DNS names and IP addresses for the certificates of the API server"
+                            + " and etcd; those that it listens on are included anyway.");
+    private final Flag<Integer> apiserverPort =
+            flags.port("apiserver-port", UpOptions.APISERVER_PORT, "The API server's port.");
+    private final Flag<List<String>> clientPorts =
+            flags.strings(
+                    "etcd-client-ports",
+                    words(UpOptions.clientPorts(UpOptions.MEMBERS)),
+                    "Ports for etcd's clients, one for each member.");
+    private final Flag<List<String>> peerPorts =
+            flags.strings(
+                    "etcd-peer-ports",
+                    words(UpOptions.peerPorts(UpOptions.MEMBERS)),
+                    "Ports for connections between etcd's members, one for each member.");
+    private final Flag<Boolean> ephemeral =
+            flags.bool(
+                    "ephemeral-ports",
+                    false,
+                    "Use any free ports instead of the usual ones, so that several control planes"
+                            + " can run at once.");
+    private final ConsoleFlags consoleFlags = new ConsoleFlags(flags);
+    private final Flag<Boolean> insecureEtcd =
+            flags.bool("insecure-etcd", false, "Plain HTTP for etcd, without certificates.");
+    private final Flag<String> mediaType =
+            flags.string(
+                    "storage-media-type",
+                    UpOptions.JSON,
+                    "How objects are stored in etcd: application/json or"
+                            + " application/vnd.kubernetes.protobuf.");
+    private final Flag<Boolean> printCommands =
+            flags.bool(
+                    "print-commands",
+                    false,
+                    "Print the command line of every component, to start each in a process of its"
+                            + " own, and do nothing else. Flags that upstream lacks are named on"
+                            + " standard error.");
+    private final Flag<Integer> verbosity =
+            flags.number("v", 0, 0, Integer.MAX_VALUE, "Verbosity of the logs.");
+
+    private final Flag<Boolean> temporary =
+            flags.bool(
+                    "temporary",
+                    false,
+                    "For programs that need a control plane as long as they run: it ends with its"
+                            + " standard input, and its data directory, which must be a new one, is"
+                            + " removed. Nothing is synced to disk.");
+
+    private final Flag<Boolean> detach =
+            flags.bool(
+                    "detach",
+                    false,
+                    "Return when everything is ready, and go on in the background until `jarnetes stop`.");
+
+    private final Flag<String> from =
+            flags.string(
+                    "from",
+                    "",
+                    "Start a new cluster with the objects, members and nodes in this file of `jarnetes snapshot save`. It gets certificates of its own.");
+
+    public UpCommand() {
+        super("up", USAGE);
+        flags.shorthand('v', verbosity);
+        flags.shorthand('d', detach);
+    }
+
+    private static List<String> words(List<Integer> ports) {
+        return ports.stream().map(String::valueOf).toList();
+    }
+
+    @Override
+    protected int run(Invocation invocation, List<String> words) throws IOException {
+        flagsOnly(words);
+        notTogether(detach, temporary);
+        notTogether(detach, printCommands);
+        notTogether(from, printCommands);
+        Path dir = OwnFlags.directory(dataDir);
+        Remembered remembered = Remembered.read(dir);
+        boolean inLab = LabContainer.isIndicatedBy(invocation.env());
+        UpConsole console =
+                consoleFlags.console(temporary.get(), ephemeral.get(), inLab, invocation.env());
+        if (printCommands.get()) {
+            // For a running control plane, prints the commands that match how it was started.
+            boolean runs = DirectoryLock.isHeld(dir);
+            UpOptions options =
+                    options(dir, runs ? remembered.lastStart() : usual(remembered, dir), runs);
+            PrintedCommands printed =
+                    PrintedCommands.of(
+                            options, inLab, remembered, CommandName.of(invocation.env()));
+            printed.commands().forEach(invocation.out()::println);
+            invocation.out().flush();
+            printed.notes().forEach(invocation.err()::println);
+            return 0;
+        }
+        UpOptions options = options(dir, usual(remembered, dir), false);
+        if (Detached.isThisProcess()) {
+            Platform.current().leaveTerminal();
+        } else if (detach.get()) {
+            int status = new Detached(dir, invocation).start();
+            if (status == 0) {
+                printNextSteps(options, true, invocation);
+            }
+            return status;
+        }
+        if (temporary.get() && remembered.exists()) {
+            throw new UserException(
+                    "--temporary removes the data directory at the end, and %s holds a control plane already; name a new one with --data-dir"
+                            .formatted(dir));
+        }
+        try (SavedCluster saved = saved(dir, remembered, inLab, invocation)) {
+            if (saved != null) {
+                options = options(dir, saved.over(usual(remembered, dir)), false);
+            }
+            return temporary.get()
+                    ? upTemporary(options, inLab, saved, console, invocation)
+                    : up(options, inLab, saved, console, invocation, null);
+        }
+    }
+
+    /** Null unless a new cluster is to begin as a saved one. */
+    private @Nullable SavedCluster saved(
+            Path dir, Remembered remembered, boolean inLab, Invocation invocation) {
+        if (!from.changed()) {
+            return null;
+        }
+        if (from.get().isEmpty()) {
+            throw new UserException("--from is empty: it must name a file");
+        }
+        if (!OneCluster.hasData(dir, remembered.members())) {
+            return SavedCluster.open(Path.of(from.get()), invocation);
+        }
+        if (!inLab) {
+            throw new UserException(
+                    "--from starts a new cluster, and %s holds one already; choose another --data-dir, leave the flag out, or replace its data with `jarnetes snapshot restore FILE`"
+                            .formatted(dir));
+        }
+        // A container's command is the same at every start.
+        invocation
+                .out()
+                .println(
+                        "--from is only for a new cluster, so this one goes on as it was; `docker compose down --volumes` starts it over");
+        return null;
+    }
+
+    private static int upTemporary(
+            UpOptions options,
+            boolean inLab,
+            @Nullable SavedCluster saved,
+            @Nullable UpConsole console,
+            Invocation invocation) {
+        Path dir = options.dataDir();
+        Owner owner = new Owner(System.in, invocation.out(), invocation.stop());
+        owner.watch();
+        int status = up(options.withTemporaryData(), inLab, saved, console, invocation, owner);
+        try {
+            DataDirectory.delete(dir);
+        } catch (IOException e) {
+            throw new UserException(dir + " can't be removed: " + Sentence.of(e), e);
+        }
+        return status;
+    }
+
+    /**
+     * @param owner the owner of a temporary control plane; null for any other
+     */
+    private static int up(
+            UpOptions options,
+            boolean inLab,
+            @Nullable SavedCluster saved,
+            @Nullable UpConsole console,
+            Invocation invocation,
+            @Nullable Owner owner) {
+        PrintStream out = invocation.out();
+        Platform.current().listenForStop(options.dataDir(), () -> invocation.stop().complete(null));
+        try (ControlPlane cluster =
+                ControlPlane.start(
+                        options,
+                        inLab,
+                        saved,
+                        console,
+                        new StartLog(out, System::nanoTime),
+                        invocation.stop())) {
+            if (!invocation.stop().isDone()) {
+                long started = ManagementFactory.getRuntimeMXBean().getStartTime();
+                double seconds = (System.currentTimeMillis() - started) / 1000.0;
+                out.printf(Locale.ROOT, "%s%.2f s%n%n", Detached.READY, seconds);
+                // A container's paths would be wrong on the host; the lab's guide prints the right
+                // ones.
+                if (!inLab && !Detached.isThisProcess()) {
+                    printNextSteps(options, false, invocation);
+                }
+                out.flush();
+                notifyServiceManager(invocation);
+                notifyTraining(invocation);
+                if (owner != null) {
+                    owner.serve(cluster);
+                }
+                CompletableFuture.anyOf(invocation.stop(), cluster.failed()).join();
+            }
+            if (!invocation.stop().isDone()) {
+                throw new UserException(cluster.failed().join());
+            }
+            out.println("stopping");
+        }
+        return 0;
+    }
+
+    private static void printNextSteps(UpOptions options, boolean detached, Invocation invocation) {
+        invocation
+                .out()
+                .print(
+                        ReadyText.of(
+                                options.dataDir(),
+                                UpConsole.line(
+                                        options.dataDir(), Terminal.isInteractive(invocation)),
+                                detached,
+                                Terminal.highlights(invocation),
+                                ShellSyntax.current(),
+                                CommandName.of(invocation.env())));
+        invocation.out().print(DockerWorkers.readyText(options));
+    }
+
+    /**
+     * Only the whole control plane reports that it is ready: its components run without the
+     * variable.
+     */
+    private static void notifyServiceManager(Invocation invocation) {
+        try {
+            ServiceManager.ready(invocation.env());
+        } catch (IOException e) {
+            invocation.err().println("up: the service manager wasn't notified: " + e.getMessage());
+        }
+    }
+
+    /** Writes a line to the pipe at which {@code hack/lib/train-later} waits, if there is one. */
+    private static void notifyTraining(Invocation invocation) {
+        String pipe = invocation.env().get("JARNETES_READY_FILE");
+        if (pipe == null) {
+            return;
+        }
+        try {
+            Files.writeString(Path.of(pipe), "\n", StandardOpenOption.WRITE);
+        } catch (IOException e) {
+            // Nobody waits any more. The next start tries again, and this one needs no cache.
+        }
+    }
+
+    /** The defaults for flags that aren't given; the data directory determines the members. */
+    private static UpOptions usual(Remembered remembered, Path dir) {
+        UpOptions usual =
+                UpOptions.usual(dir)
+                        .withMembers(remembered.members())
+                        .withNodes(remembered.usualNodes())
+                        .withWorkers(remembered.workers());
+        return remembered.insecureEtcd() ? usual.withInsecureEtcd() : usual;
+    }
+
+    /**
+     * The options that result from the flags.
+     *
+     * @param before the options for flags that aren't given
+     * @param running whether {@code before} belongs to a running control plane, whose ports are
+     *     known
+     */
+    private UpOptions options(Path dir, UpOptions before, boolean running) {
+        oneOf(mediaType, MEDIA_TYPES);
+        BindAddress.of(bindAddress.get());
+        Hosts.checkSans(sans.get());
+        boolean checks = running ? before.components().checkPods() : !temporary.get();
+        boolean free = ephemeral.get() && !running;
+        UpOptions usual =
+                before.withMembers(chosen(members, before.members()))
+                        .withWorkers(workers.options(before.workers()))
+                        .withComponents(components.options(before.components(), checks));
+        return new UpOptions(
+                dir,
+                usual.members(),
+                chosen(nodes, usual.nodes()),
+                chosen(bindAddress, usual.bindAddress()),
+                chosen(apiserverPort, free ? 0 : usual.apiserverPort()),
+                ports(clientPorts, free, usual.etcdClientPorts()),
+                ports(peerPorts, free, usual.etcdPeerPorts()),
+                free ? 0 : usual.controllerManagerPort(),
+                free ? 0 : usual.schedulerPort(),
+                chosen(insecureEtcd, usual.insecureEtcd()),
+                chosen(mediaType, usual.storageMediaType()),
+                chosen(verbosity, usual.verbosity()),
+                usual.temporary(),
+                chosen(sans, usual.sans()),
+                usual.workers(),
+                usual.components());
+    }
+
+    private static List<Integer> ports(Flag<List<String>> flag, boolean free, List<Integer> usual) {
+        if (flag.changed()) {
+            return OwnFlags.ports(flag);
+        }
+        return free ? List.of() : usual;
+    }
+
+    private static void notTogether(Flag<?> one, Flag<Boolean> other) {
+        if (one.changed() && !Boolean.FALSE.equals(one.get()) && other.get()) {
+            throw new UserException(
+                    "--%s can't be used with --%s".formatted(one.name(), other.name()));
+        }
+    }
+
+    private static void oneOf(Flag<String> flag, List<String> words) {
+        if (!words.contains(flag.get())) {
+            throw new UserException(
+                    "--%s %s: must be %s"
+                            .formatted(flag.name(), flag.get(), String.join(" or ", words)));
+        }
+    }
+}

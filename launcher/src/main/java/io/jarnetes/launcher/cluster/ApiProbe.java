@@ -1,0 +1,139 @@
+package io.jarnetes.launcher.cluster;
+
+import io.jarnetes.kubeclient.ApiClient;
+import io.jarnetes.kubeclient.ApiException;
+import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.net.kubeconfig.KubeConfig;
+import io.jarnetes.pki.PkiDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Queries a component over HTTP, to see whether it is ready. */
+public final class ApiProbe implements AutoCloseable {
+
+    /**
+     * The time limit while a control plane starts. On a slow machine, a shorter one would give up
+     * the same request again and again.
+     */
+    public static final Duration STARTING = Duration.ofSeconds(30);
+
+    private final ApiClient connection;
+    private final ApiClient client;
+    private final Duration limit;
+    private volatile boolean timedOut;
+
+    private ApiProbe(KubeConfig config, Duration limit) {
+        try {
+            connection = ApiClient.connect(config, "jarnetes");
+        } catch (IOException e) {
+            throw new IllegalStateException("a certificate can't be used", e);
+        }
+        this.client = connection.withTimeout(limit);
+        this.limit = limit;
+    }
+
+    /**
+     * A probe of the API server.
+     *
+     * @param limit for each request
+     */
+    public static ApiProbe administrator(String server, PkiDirectory pki, Duration limit) {
+        return new ApiProbe(
+                identified(
+                        server, pki.certificate("admin"), pki.key("admin"), pki.certificate("ca")),
+                limit);
+    }
+
+    /**
+     * A probe of one member of etcd.
+     *
+     * @param pki null if etcd speaks plain HTTP
+     */
+    static ApiProbe member(String endpoint, @Nullable PkiDirectory pki, Duration limit) {
+        return new ApiProbe(
+                pki == null
+                        ? new KubeConfig(endpoint, null, null, null, null, false)
+                        : identified(
+                                endpoint,
+                                pki.certificate("etcd/healthcheck-client"),
+                                pki.key("etcd/healthcheck-client"),
+                                pki.certificate("etcd/ca")),
+                limit);
+    }
+
+    private static KubeConfig identified(
+            String server, Path certificate, Path key, Path authority) {
+        try {
+            return KubeConfig.certificate(
+                    server,
+                    Files.readString(authority),
+                    Files.readString(certificate),
+                    Files.readString(key));
+        } catch (IOException e) {
+            throw new UserException("a certificate can't be read: " + Sentence.of(e), e);
+        }
+    }
+
+    /**
+     * For a server whose certificate no known authority has signed, as that of {@code /healthz} and
+     * metrics. It runs on this machine, and gets no credentials.
+     */
+    public static ApiProbe selfSigned(String server, Duration limit) {
+        return new ApiProbe(new KubeConfig(server, null, null, null, null, true), limit);
+    }
+
+    /** The body of a successful GET; empty if it fails. */
+    public Optional<String> get(String path) {
+        long began = System.nanoTime();
+        try {
+            return Optional.of(client.text(path));
+        } catch (ApiException e) {
+            if (System.nanoTime() - began >= limit.toNanos()) {
+                timedOut = true;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** The answer to a successful POST; empty if it fails. */
+    Optional<JsonNode> post(String path, Map<String, Object> body) {
+        try {
+            return Optional.of(client.create(path, JsonMapper.shared().valueToTree(body)).tree());
+        } catch (ApiException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Secrets whose key is lost don't count here: the rest of the cluster is still of use. */
+    boolean isReady() {
+        return get("/readyz?exclude=informer-sync").isPresent();
+    }
+
+    /** What to say of a server that hasn't answered: it may be gone, or only slow. */
+    String noAnswer() {
+        return timedOut ? "no answer in " + limit.toSeconds() + " s" : "no answer";
+    }
+
+    /** Whether the server answers at all, even with an error. */
+    boolean answers() {
+        try {
+            client.text("/readyz");
+            return true;
+        } catch (ApiException e) {
+            return e.code() != 0;
+        }
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+    }
+}

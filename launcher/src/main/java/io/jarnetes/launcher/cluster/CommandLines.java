@@ -1,0 +1,305 @@
+package io.jarnetes.launcher.cluster;
+
+import io.jarnetes.apiserver.server.admission.MissingAddons;
+import io.jarnetes.apiserver.server.health.ComponentPorts;
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.directory.Ports;
+import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.directory.WorkerFiles;
+import io.jarnetes.launcher.network.BindAddress;
+import io.jarnetes.launcher.network.Hosts;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Builds the command line of every component. It is the same whether the component runs in this
+ * process or in its own.
+ */
+public final class CommandLines {
+
+    public static final String POD_RANGE = "10.200.0.0/16";
+    public static final String SERVICE_RANGE = "10.0.0.0/24";
+    public static final String DNS_ADDRESS = "10.0.0.10";
+
+    private static final String SERVICE_RANGE_FLAG = "--service-cluster-ip-range=" + SERVICE_RANGE;
+    private static final String PLAIN_LOOPBACK = "--permit-plain-loopback";
+    private static final String IDENTITY = "--leader-elect-identity";
+    private static final String SIMULATED_NODES = "--simulated-nodes";
+    private static final String MISSING_ADDONS = "--missing-addons";
+    private static final String ENABLE_PLUGINS = "enable-admission-plugins";
+    private static final String DISABLE_PLUGINS = "disable-admission-plugins";
+    private static final List<String> OWN_FLAGS =
+            List.of(SIMULATED_NODES, MISSING_ADDONS, PLAIN_LOOPBACK, IDENTITY);
+
+    private final UpOptions options;
+    private final BindAddress bind;
+    private final BindAddress apiserverBind;
+    private final WorkerLines workers;
+    private final Ports ports;
+    private final Path dir;
+    private final Path pki;
+    private final String identity;
+
+    public CommandLines(UpOptions options, Ports ports, Path dir, String identity) {
+        this.options = options;
+        this.bind = BindAddress.of(options.bindAddress());
+        this.ports = ports;
+        this.dir = dir;
+        this.pki = dir.resolve("pki");
+        this.identity = identity;
+        this.apiserverBind = BindAddress.of(options.apiserverBindAddress());
+        this.workers = new WorkerLines(options.workers(), new WorkerFiles(dir), pki);
+    }
+
+    /** The lines of the control plane that was last started on a data directory. */
+    public static CommandLines ofLastStart(Path dir, Remembered remembered) {
+        UpOptions options = remembered.lastStart();
+        Ports ports = Ports.plan(options, remembered.peerPorts());
+        return new CommandLines(options, ports, dir, remembered.identity());
+    }
+
+    /** One component: its name, its program, its arguments and its environment. */
+    public record Line(
+            String component, String program, List<String> args, Map<String, String> env) {
+
+        Line(String component, String program, List<String> args) {
+            this(component, program, args, Map.of());
+        }
+
+        /** The names of the flags that upstream's program of the same name would refuse. */
+        public List<String> ownFlags() {
+            return args.stream()
+                    .map(arg -> arg.split("=", 2)[0])
+                    .filter(OWN_FLAGS::contains)
+                    .toList();
+        }
+    }
+
+    /** All components, ordered so that each comes after those that it depends on. */
+    public List<Line> all() {
+        List<Line> lines = new ArrayList<>();
+        for (int member = 1; member <= options.members(); member++) {
+            lines.add(new Line("etcd-" + member, "etcd", extra("etcd").over(etcd(member))));
+        }
+        Map<String, String> others =
+                Map.of(
+                        ComponentPorts.CONTROLLER_MANAGER_VARIABLE,
+                        String.valueOf(ports.controllerManager()),
+                        ComponentPorts.SCHEDULER_VARIABLE,
+                        String.valueOf(ports.scheduler()));
+        lines.add(new Line("kube-apiserver", "kube-apiserver", apiserver(), others));
+        if (options.components().apiOnly()) {
+            return lines;
+        }
+        lines.add(
+                new Line(
+                        "kube-controller-manager",
+                        "kube-controller-manager",
+                        extra("kube-controller-manager")
+                                .over(workers.controllerManager(controllerManager()))));
+        lines.add(new Line("kube-scheduler", "kube-scheduler", scheduler()));
+        if (options.nodes() > 0) {
+            lines.add(nodes(nodeNames()));
+        }
+        if (options.workers().enabled()) {
+            lines.add(workers.support());
+        }
+        return lines;
+    }
+
+    private ExtraArgs extra(String program) {
+        return new ExtraArgs(options.components(), program);
+    }
+
+    /** Where the keys and certificates are. */
+    public Path pki() {
+        return pki;
+    }
+
+    /** The client URLs of all members, for programs on this machine. */
+    public List<String> etcdEndpoints() {
+        return ports.etcdClients().stream().map(port -> url(bind.local(), port)).toList();
+    }
+
+    /** The API server's URL for programs on this machine. */
+    public String apiserverUrl() {
+        return apiserverUrl(apiserverBind.local());
+    }
+
+    public String apiserverUrl(String host) {
+        return Hosts.url("https", host, ports.apiserver());
+    }
+
+    private String url(String host, int port) {
+        return Hosts.url(options.insecureEtcd() ? "http" : "https", host, port);
+    }
+
+    /** The members keep their peer URLs for ever, so these are on loopback. */
+    public List<String> peerUrls() {
+        return ports.etcdPeers().stream().map(port -> url(UpOptions.LOOPBACK, port)).toList();
+    }
+
+    public String initialCluster() {
+        return IntStream.rangeClosed(1, options.members())
+                .mapToObj(i -> "etcd-" + i + "=" + peerUrls().get(i - 1))
+                .collect(Collectors.joining(","));
+    }
+
+    private String file(String name) {
+        return pki.resolve(name).toString();
+    }
+
+    private List<String> etcd(int member) {
+        String client = etcdEndpoints().get(member - 1);
+        String listen = url(bind.text(), ports.etcdClients().get(member - 1));
+        String peer = peerUrls().get(member - 1);
+        List<String> args = new ArrayList<>();
+        args.add("--name=etcd-" + member);
+        args.add("--data-dir=" + dir.resolve("etcd-" + member));
+        args.add("--listen-client-urls=" + listen);
+        args.add("--advertise-client-urls=" + client);
+        args.add("--listen-peer-urls=" + peer);
+        args.add("--initial-advertise-peer-urls=" + peer);
+        args.add("--initial-cluster=" + initialCluster());
+        args.add("--initial-cluster-state=new");
+        args.add("--initial-cluster-token=jarnetes");
+        if (options.temporary()) {
+            args.add("--unsafe-no-fsync");
+        }
+        if (!options.insecureEtcd()) {
+            args.add("--cert-file=" + file("etcd/server.crt"));
+            args.add("--key-file=" + file("etcd/server.key"));
+            args.add("--client-cert-auth");
+            args.add("--trusted-ca-file=" + file("etcd/ca.crt"));
+            args.add("--peer-cert-file=" + file("etcd/peer.crt"));
+            args.add("--peer-key-file=" + file("etcd/peer.key"));
+            args.add("--peer-client-cert-auth");
+            args.add("--peer-trusted-ca-file=" + file("etcd/ca.crt"));
+        }
+        return args;
+    }
+
+    private List<String> apiserver() {
+        ExtraArgs extra = extra("kube-apiserver");
+        List<String> args = new ArrayList<>();
+        args.add("--bind-address=" + apiserverBind.text());
+        args.add("--secure-port=" + ports.apiserver());
+        args.add("--etcd-servers=" + String.join(",", etcdEndpoints()));
+        if (!options.insecureEtcd()) {
+            args.add("--etcd-cafile=" + file("etcd/ca.crt"));
+            args.add("--etcd-certfile=" + file("apiserver-etcd-client.crt"));
+            args.add("--etcd-keyfile=" + file("apiserver-etcd-client.key"));
+        }
+        args.add("--allow-privileged=true");
+        if (options.workers().enabled()) {
+            args.addAll(workers.apiserver());
+        } else {
+            args.add("--anonymous-auth=false");
+        }
+        // The API server refuses flags that contradict each other, so ours give way.
+        if (!extra.has("authorization-config")) {
+            args.add("--authorization-mode=Node,RBAC");
+        }
+        if (!extra.list(DISABLE_PLUGINS).contains("NodeRestriction")) {
+            args.add("--" + ENABLE_PLUGINS + "=NodeRestriction");
+        }
+        if (options.components().apiOnly()
+                && !extra.list(ENABLE_PLUGINS).contains("ServiceAccount")) {
+            // As in envtest: it would refuse every Pod, because no controller creates accounts.
+            args.add("--" + DISABLE_PLUGINS + "=ServiceAccount");
+        }
+        if (options.nodes() > 0) {
+            args.add(SIMULATED_NODES + "=" + String.join(",", nodeNames()));
+            args.add("--kubelet-certificate-authority=" + file("ca.crt"));
+        }
+        if (!missingAddons().isEmpty()) {
+            args.add(MISSING_ADDONS + "=" + String.join(",", missingAddons()));
+        }
+        args.add("--client-ca-file=" + file("ca.crt"));
+        if (options.temporary()) {
+            // A new JVM's first TLS handshake would delay its first test.
+            args.add(PLAIN_LOOPBACK);
+            args.add("--token-auth-file=" + file("tokens.csv"));
+        }
+        args.add("--tls-cert-file=" + file("kube-api-server.crt"));
+        args.add("--tls-private-key-file=" + file("kube-api-server.key"));
+        args.add("--service-account-issuer=https://kubernetes.default.svc.cluster.local");
+        args.add("--service-account-key-file=" + file("service-accounts.crt"));
+        args.add("--service-account-signing-key-file=" + file("service-accounts.key"));
+        args.add(SERVICE_RANGE_FLAG);
+        args.add("--encryption-provider-config=" + file("encryption-config.yaml"));
+        args.add("--storage-media-type=" + options.storageMediaType());
+        args.add("--v=" + options.verbosity());
+        return extra.over(args);
+    }
+
+    private List<String> missingAddons() {
+        if (options.workers().enabled()) {
+            return workers.missingAddons();
+        }
+        // The API server itself serves the metrics of simulated nodes that check Pods.
+        return MissingAddons.NAMES.stream()
+                .filter(name -> options.nodes() > 0)
+                .filter(name ->
+                        !name.equals(MissingAddons.METRICS) || !options.components().checkPods())
+                .toList();
+    }
+
+    private List<String> controllerManager() {
+        return List.of(
+                "--kubeconfig=" + file("kube-controller-manager.kubeconfig"),
+                "--bind-address=127.0.0.1",
+                "--secure-port=" + ports.controllerManager(),
+                "--client-ca-file=" + file("ca.crt"),
+                "--use-service-account-credentials=true",
+                "--service-account-private-key-file=" + file("service-accounts.key"),
+                "--root-ca-file=" + file("ca.crt"),
+                "--cluster-signing-cert-file=" + file("ca.crt"),
+                "--cluster-signing-key-file=" + file("ca.key"),
+                "--cluster-name=kubernetes",
+                "--cluster-cidr=" + POD_RANGE,
+                SERVICE_RANGE_FLAG,
+                IDENTITY + "=" + identity,
+                "--v=" + options.verbosity());
+    }
+
+    private List<String> scheduler() {
+        ExtraArgs extra = extra("kube-scheduler");
+        List<String> args =
+                new ArrayList<>(
+                        List.of(
+                                "--kubeconfig=" + file("kube-scheduler.kubeconfig"),
+                                "--bind-address=127.0.0.1",
+                                "--secure-port=" + ports.scheduler(),
+                                "--client-ca-file=" + file("ca.crt"),
+                                IDENTITY + "=" + identity,
+                                "--v=" + options.verbosity()));
+        if (extra.has("config")) {
+            // Readiness and `status` go by this lease, whatever the file says.
+            args.add("--leader-elect=true");
+            args.add("--leader-elect-resource-name=kube-scheduler");
+            args.add("--leader-elect-resource-namespace=kube-system");
+        }
+        return extra.over(args);
+    }
+
+    Line nodes(List<String> names) {
+        List<String> args = new ArrayList<>();
+        for (String node : names) {
+            args.add("--kubeconfig=" + file(node + ".kubeconfig"));
+        }
+        args.add("--volumes-kubeconfig=" + file("admin.kubeconfig"));
+        if (!options.components().checkPods()) {
+            args.add("--check-pods=false");
+        }
+        return new Line(Switches.NODES, "node", args);
+    }
+
+    List<String> nodeNames() {
+        return IntStream.range(0, options.nodes()).mapToObj(node -> "node-" + node).toList();
+    }
+}

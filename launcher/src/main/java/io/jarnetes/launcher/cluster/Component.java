@@ -1,0 +1,120 @@
+package io.jarnetes.launcher.cluster;
+
+import io.jarnetes.base.Invocation;
+import io.jarnetes.base.Program;
+import io.jarnetes.base.ServerTime;
+import io.jarnetes.launcher.directory.Logs;
+import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.text.UserException;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** One run of a program, on a thread of its own, with its output in a log file. */
+public final class Component {
+
+    private final CommandLines.Line line;
+    private final Logs logs;
+    private final CompletableFuture<Void> stop = new CompletableFuture<>();
+    private final CompletableFuture<Integer> ended = new CompletableFuture<>();
+    private volatile String lastError = "";
+
+    private Component(CommandLines.Line line, Path logs) {
+        this.line = line;
+        this.logs = new Logs(logs);
+    }
+
+    /** Starts a program, which logs to {@code <component>.log} in {@code logs}. */
+    public static Component start(
+            CommandLines.Line line, Program program, Path logs, ServerTime time) {
+        Component component = new Component(line, logs);
+        Thread.ofPlatform()
+                .name(line.component())
+                .daemon()
+                .start(() -> component.run(program, time));
+        return component;
+    }
+
+    private void run(Program program, ServerTime time) {
+        try {
+            ended.complete(runWithLog(program, time));
+        } catch (Throwable e) {
+            // However a component ends, the control plane must learn of it.
+            ended.completeExceptionally(e);
+        }
+    }
+
+    private int runWithLog(Program program, ServerTime time) throws Exception {
+        LastErrorStream words = openLog();
+        try (PrintStream out = new PrintStream(words, true, StandardCharsets.UTF_8)) {
+            try {
+                int status =
+                        program.run(new Invocation(line.args(), line.env(), out, out, stop, time));
+                lastError = status == 0 && stop.isDone() ? "" : words.text();
+                return status;
+            } catch (Exception | Error e) {
+                e.printStackTrace(out);
+                throw e;
+            }
+        }
+    }
+
+    private LastErrorStream openLog() {
+        try {
+            return new LastErrorStream(logs.open(name()));
+        } catch (IOException e) {
+            throw new UserException("a log can't be written: " + Sentence.of(e), e);
+        }
+    }
+
+    public String name() {
+        return line.component();
+    }
+
+    /** Completes with the exit status, or with the exception that the program threw. */
+    public CompletableFuture<Integer> ended() {
+        return ended;
+    }
+
+    /** Why it ended: its exception, or the error in its log. */
+    String reason() {
+        if (ended.isCompletedExceptionally()) {
+            return Sentence.of(ended.exceptionNow());
+        }
+        return lastError.isEmpty() ? "it gave no reason" : lastError;
+    }
+
+    /** Says that it ended, why, and where its log is. */
+    public String exitMessage() {
+        String status =
+                ended.isCompletedExceptionally() ? "" : " (exit status " + ended.getNow(0) + ")";
+        return "%s ended%s: %s; its log is %s"
+                .formatted(name(), status, reason(), logs.file(name()));
+    }
+
+    /** Asks the component to stop. */
+    public void stop() {
+        stop.complete(null);
+    }
+
+    /** Waits until the component has ended; returns false if that takes too long. */
+    public boolean await(Duration limit) {
+        try {
+            ended.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            return true;
+        } catch (ExecutionException e) {
+            return true;
+        } catch (TimeoutException e) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+}

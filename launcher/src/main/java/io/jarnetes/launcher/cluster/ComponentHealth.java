@@ -1,0 +1,22 @@
+package io.jarnetes.launcher.cluster;
+
+import java.util.List;
+
+/**
+ * The health that a component reports.
+ *
+ * @param leader {@code yes} or {@code no} for components with a leader, otherwise {@code -}
+ * @param version {@code -} if it doesn't answer
+ */
+public record ComponentHealth(
+        String name,
+        boolean healthy,
+        String health,
+        String leader,
+        String version,
+        String address) {
+
+    public List<String> cells() {
+        return List.of(name, health, leader, version, address);
+    }
+}

@@ -1,0 +1,241 @@
+package io.jarnetes.launcher.cluster;
+
+import io.jarnetes.launcher.ComponentStatus;
+import io.jarnetes.launcher.ComponentStatus.State;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.timeout.ProgressTimeout;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * The components of one control plane: starts them, keeps them running, and stops them in order.
+ */
+public final class Components implements AutoCloseable {
+
+    private static final String API_SERVER = "kube-apiserver";
+    private static final String MEMBER = "etcd-";
+    private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
+    private static final Duration LOOK = Duration.ofMillis(100);
+
+    private final List<Supervised> all = new ArrayList<>();
+    private final Consumer<String> notices;
+    private final Consumer<List<ComponentStatus>> changes;
+    private final CompletableFuture<String> failed = new CompletableFuture<>();
+    private volatile boolean launched;
+    private volatile boolean wasReady;
+    private volatile boolean closed;
+
+    /**
+     * Starts nothing yet.
+     *
+     * @param launch begins a new run of a component
+     * @param notices gets a sentence whenever a component ends, restarts or doesn't stop
+     * @param changes gets all statuses whenever one has changed, one call at a time
+     */
+    public Components(
+            List<CommandLines.Line> lines,
+            Function<CommandLines.Line, Component> launch,
+            Consumer<String> notices,
+            Consumer<List<ComponentStatus>> changes) {
+        this(lines, launch, notices, changes, BackOff.FIRST);
+    }
+
+    Components(
+            List<CommandLines.Line> lines,
+            Function<CommandLines.Line, Component> launch,
+            Consumer<String> notices,
+            Consumer<List<ComponentStatus>> changes,
+            Duration firstPause) {
+        this.notices = notices;
+        this.changes = changes;
+        Events events = new Events();
+        for (CommandLines.Line line : lines) {
+            BackOff backOff = new BackOff(firstPause);
+            all.add(new Supervised(line.component(), () -> launch.apply(line), backOff, events));
+        }
+    }
+
+    private final class Events implements Supervised.Listener {
+
+        @Override
+        public boolean wasReady() {
+            return wasReady;
+        }
+
+        @Override
+        public void changed() {
+            if (isOperating()) {
+                publish();
+            }
+        }
+
+        @Override
+        public void notice(String sentence) {
+            notices.accept(sentence);
+        }
+
+        @Override
+        public void failed(String sentence) {
+            failed.complete(sentence);
+        }
+    }
+
+    private void publish() {
+        synchronized (all) {
+            changes.accept(statuses());
+        }
+    }
+
+    public synchronized void startAll() {
+        all.forEach(Supervised::start);
+        launched = true;
+        // A usual start has nothing to report.
+        if (statuses().stream().anyMatch(status -> !status.lastReason().isEmpty())) {
+            publish();
+        }
+    }
+
+    /** From now on, a component that refuses to start is tried again, too. */
+    public void ready() {
+        wasReady = true;
+    }
+
+    /** Completes with one sentence when a component has ended and can't recover. */
+    public CompletableFuture<String> failed() {
+        return failed;
+    }
+
+    public List<ComponentStatus> statuses() {
+        return all.stream().map(Supervised::status).toList();
+    }
+
+    /** Whether all were started, and the control plane doesn't stop yet. */
+    public boolean isOperating() {
+        return launched && !closed;
+    }
+
+    public boolean anyMemberRuns() {
+        return statuses().stream()
+                .anyMatch(status ->
+                        status.name().startsWith(MEMBER) && status.state() == State.RUNNING);
+    }
+
+    /** The names of the components that wait for their restart. */
+    public List<String> waiting() {
+        return statuses().stream()
+                .filter(status -> status.state() == State.WAITING)
+                .map(ComponentStatus::name)
+                .toList();
+    }
+
+    /**
+     * Stops these components in order, does the work, and starts them all, even if it fails.
+     *
+     * @throws UserException without doing the work if one of them doesn't stop
+     */
+    public synchronized void restart(List<String> names, Runnable work) {
+        List<Supervised> chosen = names.stream().map(this::find).toList();
+        try {
+            if (!stopInOrder(chosen)) {
+                throw new UserException(
+                        "a component was asked to stop, but still runs; see the logs");
+            }
+            work.run();
+        } finally {
+            chosen.forEach(Supervised::start);
+        }
+    }
+
+    /** Starts a component, unless it runs. */
+    public synchronized void start(String name) {
+        Supervised component = find(name);
+        boolean ran = component.status().state() == State.RUNNING;
+        if (!component.start()) {
+            throw new UserException(name + " is still stopping; start it when it has stopped");
+        }
+        if (!ran) {
+            notices.accept("started " + name);
+        }
+    }
+
+    /** Stops a component, and waits until it has ended. */
+    public synchronized void stop(String name) {
+        Supervised component = find(name);
+        State before = component.status().state();
+        component.stop();
+        if (!awaitEnd(component, new ProgressTimeout(STOP_LIMIT))) {
+            throw new UserException(name + " was asked to stop, but still runs; see its log");
+        }
+        if (before != component.status().state()) {
+            notices.accept("stopped " + name);
+        }
+    }
+
+    private Supervised find(String name) {
+        if (closed) {
+            throw new UserException("the control plane has stopped");
+        }
+        for (Supervised component : all) {
+            if (component.name().equals(name)) {
+                return component;
+            }
+        }
+        List<String> names = all.stream().map(Supervised::name).toList();
+        throw new UserException(
+                "there is no component \"%s\"; the components are %s"
+                        .formatted(name, String.join(", ", names)));
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        stopInOrder(all);
+    }
+
+    /**
+     * Stops all clients of the API server at the same time, then the API server, then etcd's
+     * members. Returns whether all have ended.
+     */
+    private boolean stopInOrder(List<Supervised> chosen) {
+        chosen.forEach(Supervised::retire);
+        boolean ended = stop(chosen, name -> !name.startsWith(MEMBER) && !name.equals(API_SERVER));
+        ended &= stop(chosen, name -> name.equals(API_SERVER));
+        ended &= stop(chosen, name -> name.startsWith(MEMBER));
+        return ended;
+    }
+
+    private boolean stop(List<Supervised> chosen, Predicate<String> which) {
+        List<Supervised> group = chosen.stream().filter(each -> which.test(each.name())).toList();
+        group.forEach(Supervised::stop);
+        ProgressTimeout timeout = new ProgressTimeout(STOP_LIMIT);
+        boolean ended = true;
+        for (Supervised component : group) {
+            if (!awaitEnd(component, timeout)) {
+                ended = false;
+                notices.accept(
+                        "time ran out after %d s, waiting for %s to stop; going on without it"
+                                .formatted(timeout.waited().toSeconds(), component.name()));
+            }
+        }
+        return ended;
+    }
+
+    private static boolean awaitEnd(Supervised component, ProgressTimeout timeout) {
+        try {
+            while (!component.awaitEnd(LOOK)) {
+                if (timeout.exhausted()) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+}

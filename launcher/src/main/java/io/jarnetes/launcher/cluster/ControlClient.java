@@ -1,0 +1,103 @@
+package io.jarnetes.launcher.cluster;
+
+import io.jarnetes.base.Invocation;
+import io.jarnetes.base.Load;
+import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.directory.DirectoryLock;
+import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.network.Hosts;
+import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.net.client.UrlClient;
+import io.jarnetes.net.client.WholeResponse;
+import io.jarnetes.text.Shell;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The other side of a {@link FaultPort}, in the process of a command. */
+public final class ControlClient {
+
+    /** In a lab's tools shell, the name of the container that runs {@code up}. */
+    private static final String HOST_VARIABLE = "JARNETES_UP_HOST";
+
+    /** Longer than the control plane waits for its components to stop and to get ready. */
+    private static final Duration ANSWER_LIMIT = Duration.ofMinutes(10);
+
+    private final Path dir;
+    private final String host;
+    private final CompletableFuture<Void> stop;
+
+    private ControlClient(Path dir, String host, CompletableFuture<Void> stop) {
+        this.dir = dir;
+        this.host = host;
+        this.stop = stop;
+    }
+
+    /**
+     * @param command the caller's name, for messages
+     * @throws UserException if no control plane is ready, or it can't be reached from here
+     */
+    public static ControlClient of(Path dir, Invocation invocation, String command) {
+        if (!DirectoryLock.isHeld(dir) || !Files.exists(DataDirectory.envFile(dir))) {
+            throw new UserException(DataDirectory.nothingRuns(dir));
+        }
+        boolean elsewhere = Remembered.read(dir).process().elsewhere();
+        String host = elsewhere ? invocation.env().get(HOST_VARIABLE) : "127.0.0.1";
+        if (host == null) {
+            throw new UserException(
+                    "the control plane on %s runs in a container: use the tools shell, or `docker exec CONTAINER jarnetes %s %s`"
+                            .formatted(dir, command, Shell.line(invocation.args())));
+        }
+        return new ControlClient(dir, host, invocation.stop());
+    }
+
+    /** Returns when the control plane has done it. */
+    public void send(String action, List<String> names) {
+        String body =
+                Stream.concat(Stream.of(action), names.stream()).collect(Collectors.joining("\n"));
+        CompletableFuture<String> refusal =
+                CompletableFuture.supplyAsync(() -> post(body), Thread::startVirtualThread);
+        CompletableFuture.anyOf(refusal, stop).join();
+        String error = refusal.getNow("interrupted, but the control plane goes on with it");
+        if (!error.isEmpty()) {
+            throw new UserException(error);
+        }
+    }
+
+    /** Returns the error; empty if there is none. */
+    private String post(String body) {
+        Path file = dir.resolve(FaultPort.FILE);
+        try (UrlClient client = new UrlClient(null)) {
+            List<String> lines = Files.readAllLines(file);
+            if (lines.size() != 2 || !lines.getFirst().matches("[0-9]{1,5}")) {
+                return file + " is damaged; start `up` again";
+            }
+            WholeResponse answer =
+                    client.send(
+                            "POST",
+                            URI.create(
+                                    Hosts.url("http", host, Integer.parseInt(lines.getFirst()))
+                                            + "/"),
+                            Map.of("Authorization", lines.getLast()),
+                            body.getBytes(StandardCharsets.UTF_8),
+                            Load.stretch(ANSWER_LIMIT));
+            String text = answer.text(StandardCharsets.UTF_8);
+            return answer.status() == 200 || !text.isEmpty() ? text : "it has failed; see the logs";
+        } catch (NoSuchFileException e) {
+            return "the control plane on %s takes no faults; those of tests do so only with `up --temporary --console=on`"
+                    .formatted(dir);
+        } catch (IOException e) {
+            return "the control plane can't be reached: " + Sentence.of(e);
+        }
+    }
+}

@@ -1,0 +1,12 @@
+package io.jarnetes.launcher.cluster;
+
+import java.util.function.Consumer;
+
+/**
+ * The parts of a running control plane that commands and the console act on.
+ *
+ * @param restore takes the name of a folder with restored data, and returns when the control plane
+ *     is ready on that data
+ */
+public record Controls(
+        EtcdMembers members, Components components, Switches switches, Consumer<String> restore) {}

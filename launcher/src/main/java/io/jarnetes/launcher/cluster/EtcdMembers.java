@@ -1,0 +1,88 @@
+package io.jarnetes.launcher.cluster;
+
+import io.jarnetes.base.Invocation;
+import io.jarnetes.base.Program;
+import io.jarnetes.base.probe.Tap;
+import io.jarnetes.etcd.extras.EtcdExtras;
+import io.jarnetes.etcd.server.net.EtcdRuntime;
+import io.jarnetes.etcd.server.probe.MemberProbe;
+import io.jarnetes.etcd.server.program.EtcdProgram;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The program {@code etcd} for all members of one control plane. They share event loops, so that
+ * heartbeats and their answers wake fewer threads. Waking threads is most of what an idle cluster
+ * costs.
+ */
+public final class EtcdMembers implements AutoCloseable {
+    private static final int LOOP_THREADS = 2;
+
+    private final Tap tap = new Tap();
+    private final Map<String, MemberProbe> probes = new ConcurrentHashMap<>();
+    private @Nullable EtcdRuntime runtime;
+
+    /** Where the members, and the API server, report their events. */
+    public Tap tap() {
+        return tap;
+    }
+
+    /** Empty unless this component is a member. */
+    public Optional<MemberProbe> probe(String name) {
+        return Optional.ofNullable(probes.get(name));
+    }
+
+    /** Ends all pauses, cuts and delays. */
+    public void liftFaults() {
+        for (MemberProbe probe : probes.values()) {
+            probe.cut(false);
+            probe.delay(Duration.ZERO);
+            probe.unpause();
+        }
+    }
+
+    /**
+     * The program for the next run of a member.
+     *
+     * @param afterRun is called when the member has closed its files
+     */
+    public Program program(String name, Runnable afterRun) {
+        MemberProbe probe = probes.computeIfAbsent(name, _ -> new MemberProbe(name, tap));
+        probe.starting();
+        return new Program() {
+            @Override
+            public String name() {
+                return "etcd";
+            }
+
+            @Override
+            public int run(Invocation invocation) throws Exception {
+                try {
+                    return new EtcdProgram(runtime().probedBy(probe), new EtcdExtras())
+                            .run(invocation);
+                } finally {
+                    afterRun.run();
+                }
+            }
+        };
+    }
+
+    /** The first member creates it, so that the other components don't wait for Netty to load. */
+    private synchronized EtcdRuntime runtime() {
+        if (runtime == null) {
+            runtime = EtcdRuntime.create(LOOP_THREADS);
+        }
+        return runtime;
+    }
+
+    /** Call this only after all members have stopped. */
+    @Override
+    public synchronized void close() {
+        if (runtime != null) {
+            runtime.close();
+        }
+    }
+}

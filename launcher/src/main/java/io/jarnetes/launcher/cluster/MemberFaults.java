@@ -1,0 +1,201 @@
+package io.jarnetes.launcher.cluster;
+
+import io.jarnetes.base.probe.MemberAction;
+import io.jarnetes.base.probe.MemberState;
+import io.jarnetes.base.probe.Probe;
+import io.jarnetes.base.probe.ProbeEvent;
+import io.jarnetes.base.probe.Tap;
+import io.jarnetes.etcd.server.probe.MemberProbe;
+import io.jarnetes.launcher.ComponentStatus;
+import io.jarnetes.launcher.cli.OwnFlags;
+import io.jarnetes.launcher.directory.FaultFile;
+import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.launcher.text.UserException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** The {@link Probe} of a control plane in this process. */
+public final class MemberFaults implements Probe {
+    /**
+     * Slow enough to watch. A round trip between two slow members is still below the election
+     * time-out.
+     */
+    public static final Duration DELAY = Duration.ofMillis(200);
+
+    private final EtcdMembers members;
+    private final Components components;
+    private final Switches switches;
+    private final Consumer<String> restore;
+    private final Path dir;
+    private final String program;
+
+    /**
+     * @param program how the user calls this program, quoted for a shell
+     */
+    public MemberFaults(Controls controls, Path dir, String program) {
+        this.members = controls.members();
+        this.components = controls.components();
+        this.switches = controls.switches();
+        this.restore = controls.restore();
+        this.dir = dir;
+        this.program = program;
+    }
+
+    @Override
+    public Tap tap() {
+        return members.tap();
+    }
+
+    @Override
+    public List<MemberState> members() {
+        return components.statuses().stream()
+                .filter(status -> status.state() != ComponentStatus.State.REMOVED)
+                .flatMap(status ->
+                        members.probe(status.name()).stream()
+                                .map(probe -> state(probe.state(), status)))
+                .toList();
+    }
+
+    /** A member whose start has failed was never told that it stops. */
+    private static MemberState state(MemberState own, ComponentStatus status) {
+        return own.run() == MemberState.Run.STARTING
+                        && status.state() != ComponentStatus.State.RUNNING
+                ? new MemberState(
+                        own.name(),
+                        own.id(),
+                        MemberState.Run.STOPPED,
+                        own.cut(),
+                        own.delayMillis(),
+                        null)
+                : own;
+    }
+
+    @Override
+    public String command(MemberAction action, String member) {
+        String words = (action.word() + " " + member).strip();
+        return "%s member %s %s"
+                .formatted(program, words, ShellSyntax.current().line(OwnFlags.naming(dir)))
+                .strip();
+    }
+
+    @Override
+    public synchronized void act(MemberAction action, String member) {
+        check(action, member);
+        if (member.isEmpty() || members.probe(member).isPresent()) {
+            tap().emit(new ProbeEvent.Fault(System.nanoTime(), member, action));
+        }
+        change(() -> apply(action, member));
+    }
+
+    /** A restore ends all faults. */
+    synchronized void restore(String staged) {
+        change(() -> restore.accept(staged));
+    }
+
+    private void change(Runnable work) {
+        try {
+            work.run();
+            FaultFile.write(dir, faults());
+        } catch (UserException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "it is done, but `status` can't show it: " + Sentence.of(e), e);
+        }
+    }
+
+    void check(MemberAction action, String name) {
+        if (action == MemberAction.MEND) {
+            if (!name.isEmpty()) {
+                throw new IllegalArgumentException("mend is for all members, so name none");
+            }
+            return;
+        }
+        List<MemberState> all = members();
+        List<String> names = all.stream().map(MemberState::name).toList();
+        if (!names.contains(name)) {
+            boolean forAll = action == MemberAction.STOP || action == MemberAction.START;
+            if (forAll && !name.startsWith("etcd-")) {
+                try {
+                    switches.check(name);
+                    return;
+                } catch (UserException e) {
+                    throw new IllegalArgumentException(e.getMessage(), e);
+                }
+            }
+            throw new IllegalArgumentException(
+                    "there is no member \"%s\"%s; the members are %s"
+                            .formatted(
+                                    name,
+                                    name.startsWith("etcd-")
+                                            ? ""
+                                            : ", and other components only stop and start",
+                                    String.join(", ", names)));
+        }
+        MemberState.Run run = all.get(names.indexOf(name)).run();
+        if (action == MemberAction.PAUSE
+                && run != MemberState.Run.RUNNING
+                && run != MemberState.Run.PAUSED) {
+            throw new IllegalArgumentException(name + " isn't running, so it can't be paused");
+        }
+        if (action == MemberAction.START && run == MemberState.Run.PAUSED) {
+            throw new IllegalArgumentException(name + " is paused; unpause it instead");
+        }
+    }
+
+    private void apply(MemberAction action, String name) {
+        switch (action) {
+            case STOP -> switches.stop(name);
+            case KILL -> {
+                probe(name).kill();
+                components.stop(name);
+            }
+            case START -> switches.start(name);
+            case PAUSE -> probe(name).pause();
+            case UNPAUSE -> probe(name).unpause();
+            case CUT -> probe(name).cut(true);
+            case CONNECT -> probe(name).cut(false);
+            case SLOW -> probe(name).delay(DELAY);
+            case UNSLOW -> probe(name).delay(Duration.ZERO);
+            case MEND -> {
+                members.liftFaults();
+                switches.startAll();
+            }
+        }
+    }
+
+    private MemberProbe probe(String name) {
+        return members.probe(name).orElseThrow();
+    }
+
+    private Map<String, String> faults() {
+        Map<String, String> faults = new TreeMap<>();
+        for (MemberState member : members()) {
+            List<String> words = new ArrayList<>();
+            if (member.run() == MemberState.Run.PAUSED) {
+                words.add("paused");
+            }
+            if (member.run() == MemberState.Run.KILLED) {
+                words.add("killed");
+            }
+            if (member.cut()) {
+                words.add("cut off");
+            }
+            if (member.delayMillis() > 0) {
+                words.add("slowed by " + member.delayMillis() + " ms");
+            }
+            if (!words.isEmpty()) {
+                faults.put(member.name(), String.join(" and ", words));
+            }
+        }
+        switches.stoppedNodes().forEach(node -> faults.put(node, "stopped"));
+        return faults;
+    }
+}

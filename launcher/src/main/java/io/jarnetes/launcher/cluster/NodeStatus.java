@@ -1,0 +1,31 @@
+package io.jarnetes.launcher.cluster;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Reads the Ready condition of a Node. */
+final class NodeStatus {
+
+    private NodeStatus() {}
+
+    /**
+     * A Node stays Ready for a while after its kubelet has gone, and is so before it can serve
+     * logs.
+     */
+    static boolean kubeletAnswers(ApiProbe api, String node) {
+        return api.get("/api/v1/nodes/" + node + "/proxy/healthz").isPresent();
+    }
+
+    static boolean ready(String json) {
+        return ready(new JsonMapper().readTree(json));
+    }
+
+    static boolean ready(JsonNode node) {
+        for (JsonNode condition : node.path("status").path("conditions")) {
+            if (condition.path("type").asString("").equals("Ready")) {
+                return condition.path("status").asString("").equals("True");
+            }
+        }
+        return false;
+    }
+}

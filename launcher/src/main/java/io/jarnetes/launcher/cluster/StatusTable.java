@@ -1,0 +1,113 @@
+package io.jarnetes.launcher.cluster;
+
+import io.jarnetes.launcher.ComponentStatus;
+import io.jarnetes.launcher.text.Columns;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The output of {@code status}: what the components answer, together with what {@code up} knows of
+ * those that have ended.
+ */
+public final class StatusTable {
+
+    private static final List<String> TITLES =
+            List.of("COMPONENT", "HEALTH", "LEADER", "VERSION", "ADDRESS");
+
+    private final List<ComponentHealth> rows = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+
+    public StatusTable(List<ComponentHealth> answers, List<ComponentStatus> statuses, Instant now) {
+        for (ComponentHealth answer : answers) {
+            String name = answer.name().equals(HealthCheck.NODES) ? "node" : answer.name();
+            ComponentHealth row = answer;
+            for (ComponentStatus status : statuses) {
+                if (status.name().equals(name)) {
+                    row = corrected(answer, status, now);
+                    note(answer.name(), status);
+                }
+            }
+            rows.add(row);
+        }
+    }
+
+    private static ComponentHealth corrected(
+            ComponentHealth answer, ComponentStatus status, Instant now) {
+        return switch (status.state()) {
+            case RUNNING -> answer;
+            case WAITING -> ended(answer, false, "restarts in " + seconds(status, now) + " s");
+            case STOPPED -> ended(answer, false, "stopped");
+            case FAILED -> ended(answer, false, "failed");
+            // The cluster is complete without it.
+            case REMOVED -> ended(answer, true, "removed");
+        };
+    }
+
+    private static long seconds(ComponentStatus status, Instant now) {
+        Instant at = status.restartAt();
+        return at == null
+                ? 0
+                : Math.max(0, Math.ceilDiv(Duration.between(now, at).toMillis(), 1000));
+    }
+
+    private static ComponentHealth ended(ComponentHealth answer, boolean healthy, String health) {
+        return new ComponentHealth(answer.name(), healthy, health, "-", "-", answer.address());
+    }
+
+    private void note(String name, ComponentStatus status) {
+        if (!status.lastReason().isEmpty()) {
+            notes.add(
+                    "%s: %d %s; last ended with: %s"
+                            .formatted(
+                                    name,
+                                    status.restarts(),
+                                    status.restarts() == 1 ? "restart" : "restarts",
+                                    status.lastReason()));
+        }
+    }
+
+    /**
+     * Adds what was done on purpose. A member's row still shows how it answers; a simulated node
+     * gets a row of its own.
+     */
+    public void fault(String member, String words) {
+        if (rows.stream().noneMatch(row -> row.name().equals(member))) {
+            rows.add(new ComponentHealth(member, false, words, "-", "-", "-"));
+        }
+        notes.add(
+                "%s was %s on purpose; `jarnetes member mend` undoes that"
+                        .formatted(member, words));
+    }
+
+    /** Marks the members that call themselves healthy, although they aren't one cluster. */
+    public void split(String sentence) {
+        rows.replaceAll(row ->
+                row.name().startsWith("etcd-") && !row.version().equals("-")
+                        ? new ComponentHealth(
+                                row.name(),
+                                false,
+                                "not one cluster",
+                                row.leader(),
+                                row.version(),
+                                row.address())
+                        : row);
+        notes.add(sentence);
+    }
+
+    public boolean healthy() {
+        return rows.stream().allMatch(ComponentHealth::healthy);
+    }
+
+    /**
+     * @param width of the terminal
+     */
+    public String text(int width) {
+        List<List<String>> cells = new ArrayList<>();
+        cells.add(TITLES);
+        rows.forEach(row -> cells.add(row.cells()));
+        String table = Columns.text(cells, width);
+        return notes.isEmpty() ? table : table + "\n" + String.join("\n", notes) + "\n";
+    }
+}

@@ -1,0 +1,164 @@
+package io.jarnetes.launcher.cluster;
+
+import io.jarnetes.launcher.ComponentStatus;
+import io.jarnetes.launcher.ComponentStatus.State;
+import io.jarnetes.launcher.text.Sentence;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps one component running: starts it again, with back-off, whenever it ends by itself. A new
+ * run never begins before the previous one has ended, because both need the same ports and files.
+ */
+final class Supervised {
+
+    /** Is called with the component's lock held, so it must not start or stop anything. */
+    interface Listener {
+
+        /** Whether the control plane has been ready. */
+        boolean wasReady();
+
+        void changed();
+
+        void notice(String sentence);
+
+        void failed(String sentence);
+    }
+
+    private final String name;
+    private final Supplier<Component> launch;
+    private final BackOff backOff;
+    private final Listener listener;
+
+    /** The run that hasn't ended yet, even if it was asked to. */
+    private @Nullable Component run;
+
+    private volatile ComponentStatus status;
+    private long beganNanos;
+
+    /**
+     * @param launch begins a new run
+     */
+    Supervised(String name, Supplier<Component> launch, BackOff backOff, Listener listener) {
+        this.name = name;
+        this.launch = launch;
+        this.backOff = backOff;
+        this.listener = listener;
+        this.status = new ComponentStatus(name, State.STOPPED, 0, "", null);
+    }
+
+    String name() {
+        return name;
+    }
+
+    ComponentStatus status() {
+        return status;
+    }
+
+    /**
+     * Starts it at once, unless it runs.
+     *
+     * @return false if it is still stopping, and so can't be started
+     */
+    synchronized boolean start() {
+        if (run == null) {
+            begin();
+        }
+        return status.state() == State.RUNNING || run == null;
+    }
+
+    private void begin() {
+        int restarts = status.restarts() + (status.state() == State.WAITING ? 1 : 0);
+        Component begun = launch.get();
+        run = begun;
+        beganNanos = System.nanoTime();
+        set(new ComponentStatus(name, State.RUNNING, restarts, status.lastReason(), null));
+        begun.ended().whenComplete((exitStatus, failure) -> ended(begun));
+    }
+
+    /** Lets the present run go on, but cancels all restarts. */
+    synchronized void retire() {
+        if (status.state() == State.RUNNING || status.state() == State.WAITING) {
+            set(State.STOPPED, status.lastReason(), null);
+        }
+    }
+
+    /** Asks it to stop, and cancels all restarts. */
+    synchronized void stop() {
+        retire();
+        if (run != null) {
+            run.stop();
+        }
+    }
+
+    /** Waits until no run is left; returns false if that takes longer than the limit. */
+    synchronized boolean awaitEnd(Duration limit) throws InterruptedException {
+        waitWhile(() -> run != null, limit);
+        return run == null;
+    }
+
+    private synchronized void ended(Component ended) {
+        run = null;
+        notifyAll();
+        if (status.state() == State.STOPPED) {
+            return;
+        }
+        State next = RestartPolicy.next(ended.reason(), listener.wasReady());
+        if (next == State.WAITING) {
+            scheduleRestart(ended);
+            return;
+        }
+        set(next, ended.reason(), null);
+        if (next == State.REMOVED) {
+            listener.notice(name + " was removed from etcd's cluster, so it isn't restarted");
+        } else {
+            listener.failed(ended.exitMessage());
+        }
+    }
+
+    private void scheduleRestart(Component ended) {
+        Duration pause = backOff.after(Duration.ofNanos(System.nanoTime() - beganNanos));
+        set(State.WAITING, ended.reason(), Instant.now().plus(pause));
+        listener.notice(
+                "%s; restarting it in %d s".formatted(ended.exitMessage(), pause.toSeconds()));
+        ComponentStatus waiting = status;
+        // A platform thread, because virtual ones may wait long on the busy machine that has ended
+        // the component.
+        Thread.ofPlatform().name(name + "-restart").daemon().start(() -> restart(waiting, pause));
+    }
+
+    /** Restarts it after the pause, unless somebody has started or stopped it meanwhile. */
+    private synchronized void restart(ComponentStatus waiting, Duration pause) {
+        try {
+            waitWhile(() -> status.equals(waiting), pause);
+            if (status.equals(waiting)) {
+                begin();
+                listener.notice("restarted %s (restart %d)".formatted(name, status.restarts()));
+            }
+        } catch (InterruptedException | RuntimeException | Error e) {
+            listener.failed(name + " can't be restarted: " + Sentence.of(e));
+        }
+    }
+
+    private synchronized void waitWhile(BooleanSupplier condition, Duration limit)
+            throws InterruptedException {
+        long end = System.nanoTime() + limit.toNanos();
+        while (condition.getAsBoolean() && end - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+        }
+    }
+
+    private void set(State state, String reason, @Nullable Instant restartAt) {
+        set(new ComponentStatus(name, state, status.restarts(), reason, restartAt));
+    }
+
+    private synchronized void set(ComponentStatus next) {
+        status = next;
+        notifyAll();
+        listener.changed();
+    }
+}

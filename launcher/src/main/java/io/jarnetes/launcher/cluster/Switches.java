@@ -1,0 +1,116 @@
+package io.jarnetes.launcher.cluster;
+
+import io.jarnetes.launcher.ComponentStatus;
+import io.jarnetes.launcher.ComponentStatus.State;
+import io.jarnetes.launcher.text.UserException;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Consumer;
+
+/**
+ * Stops and starts components and single simulated nodes by name. All nodes are one component, so
+ * that is restarted with other nodes. Like kubelets, those that go on take up their Pods again.
+ */
+public final class Switches {
+
+    public static final String NODES = "node";
+
+    private final Components components;
+    private final CommandLines lines;
+    private final Consumer<String> notices;
+    private final Set<String> stoppedNodes = new ConcurrentSkipListSet<>();
+
+    public Switches(Components components, CommandLines lines, Consumer<String> notices) {
+        this.components = components;
+        this.lines = lines;
+        this.notices = notices;
+    }
+
+    /** The line for a component's next run. */
+    public CommandLines.Line current(CommandLines.Line line) {
+        return line.component().equals(NODES) ? lines.nodes(runningNodes()) : line;
+    }
+
+    private List<String> runningNodes() {
+        return lines.nodeNames().stream().filter(node -> !stoppedNodes.contains(node)).toList();
+    }
+
+    /** The nodes that were stopped one by one. */
+    public List<String> stoppedNodes() {
+        return List.copyOf(stoppedNodes);
+    }
+
+    /**
+     * @throws UserException if nothing has this name
+     */
+    public void check(String name) {
+        List<String> names = components.statuses().stream().map(ComponentStatus::name).toList();
+        if (!names.contains(name) && !isNode(name)) {
+            throw new UserException(
+                    "there is no component \"%s\"; the components are %s%s"
+                            .formatted(
+                                    name,
+                                    String.join(", ", names),
+                                    names.contains(NODES)
+                                            ? ", and single nodes up to "
+                                                    + lines.nodeNames().getLast()
+                                            : ""));
+        }
+    }
+
+    private boolean isNode(String name) {
+        return lines.nodeNames().contains(name);
+    }
+
+    public synchronized void stop(String name) {
+        check(name);
+        if (!isNode(name)) {
+            components.stop(name);
+        } else if (!nodesAreStopped() && !stoppedNodes.contains(name)) {
+            if (runningNodes().size() == 1) {
+                components.stop(NODES);
+                stoppedNodes.add(name);
+            } else {
+                components.restart(List.of(NODES), () -> stoppedNodes.add(name));
+                notices.accept("stopped " + name);
+            }
+        }
+    }
+
+    public synchronized void start(String name) {
+        check(name);
+        if (isNode(name)) {
+            if (nodesAreStopped()) {
+                stoppedNodes.addAll(lines.nodeNames());
+            }
+            if (stoppedNodes.contains(name)) {
+                components.restart(List.of(NODES), () -> stoppedNodes.remove(name));
+                notices.accept("started " + name);
+            }
+        } else if (name.equals(NODES) && !stoppedNodes.isEmpty()) {
+            components.restart(List.of(NODES), stoppedNodes::clear);
+            notices.accept("started " + name);
+        } else {
+            components.start(name);
+        }
+    }
+
+    /** Starts all that is stopped. What waits for its restart needn't sit out its back-off. */
+    public synchronized void startAll() {
+        components.statuses().stream()
+                .filter(status -> status.state() != State.REMOVED)
+                .forEach(status -> start(status.name()));
+    }
+
+    /** Restarts the control plane and the simulated nodes around the work; real workers go on. */
+    public synchronized void restartAround(Runnable work) {
+        stoppedNodes.clear();
+        components.restart(lines.all().stream().map(CommandLines.Line::component).toList(), work);
+    }
+
+    private boolean nodesAreStopped() {
+        return components.statuses().stream()
+                .anyMatch(status -> status.name().equals(NODES) && status.state() == State.STOPPED);
+    }
+}

@@ -1,0 +1,145 @@
+package io.jarnetes.launcher.cluster;
+
+import io.jarnetes.base.log.KlogLog;
+import io.jarnetes.base.log.Log;
+import io.jarnetes.base.probe.Probe;
+import io.jarnetes.console.Console;
+import io.jarnetes.console.ConsoleConfig;
+import io.jarnetes.console.TokenFile;
+import io.jarnetes.launcher.Progress;
+import io.jarnetes.launcher.cli.ConsoleFlags;
+import io.jarnetes.launcher.cli.OwnFlags;
+import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.directory.Logs;
+import io.jarnetes.launcher.directory.PrivateFile;
+import io.jarnetes.launcher.registry.UpFeatures;
+import io.jarnetes.launcher.text.CommandName;
+import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.text.Shell;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+
+/** The console of {@code up}, and the port for the commands that its buttons show. */
+public final class UpConsole {
+
+    private static final String TOKEN_FILE = "console.token";
+
+    private static final String ADDRESS_FILE = "console.url";
+
+    private final ConsoleFlags.Choice choice;
+    private final boolean inLab;
+    private final String program;
+    private final String container;
+    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+
+    public UpConsole(ConsoleFlags.Choice choice, boolean inLab, Map<String, String> env) {
+        this.choice = choice;
+        this.inLab = inLab;
+        program = inLab ? "jarnetes" : CommandName.of(env).text();
+        container = env.getOrDefault("JARNETES_CONTAINER", "jarnetes");
+    }
+
+    /** A failure ends the start only if the user has asked for a port. */
+    public void open(Path dir, Controls controls, Progress progress) {
+        String caller = inLab ? "docker exec " + Shell.quoted(container) + " jarnetes" : program;
+        MemberFaults faults = new MemberFaults(controls, dir, caller);
+        try {
+            Path file = dir.resolve(ADDRESS_FILE);
+            Files.deleteIfExists(file);
+            Log log = openLog(dir);
+            opened.push(new FaultPort(faults, host(), dir, log));
+            // Since the last run, open tabs have sent their login to whoever had the port.
+            Files.deleteIfExists(dir.resolve(TOKEN_FILE));
+            if (choice.mode() == ConsoleFlags.Mode.OFF) {
+                return;
+            }
+            Console started = listen(dir, faults, log);
+            opened.push(started);
+            PrivateFile.write(file, started.address() + "\n");
+        } catch (IOException e) {
+            if (choice.insists()) {
+                throw new UserException(
+                        "--console-port %d: %s".formatted(choice.port(), Sentence.of(e)), e);
+            }
+            progress.notice("going on without the console: " + Sentence.of(e));
+        }
+    }
+
+    private Log openLog(Path dir) throws IOException {
+        Logs logs = new Logs(DataDirectory.logs(dir));
+        PrintStream out = new PrintStream(logs.open("console"), true, StandardCharsets.UTF_8);
+        opened.push(out);
+        return new KlogLog(out, false, 0, "console.go:1");
+    }
+
+    private Console listen(Path dir, Probe probe, Log log) throws IOException {
+        String token = TokenFile.readOrCreate(dir.resolve(TOKEN_FILE));
+        try {
+            return start(dir, config(choice.port(), token, log), probe);
+        } catch (IOException e) {
+            if (choice.insists()) {
+                throw e;
+            }
+
+            return start(dir, config(0, token, log), probe);
+        }
+    }
+
+    /** Neither a published port nor the tools shell reaches a container's loopback. */
+    private String host() {
+        return inLab ? "0.0.0.0" : "127.0.0.1";
+    }
+
+    private ConsoleConfig config(int port, String token, Log log) {
+        InetSocketAddress address = new InetSocketAddress(host(), port);
+        return new ConsoleConfig(
+                address, token, choice.mode() == ConsoleFlags.Mode.READ_ONLY, program, log);
+    }
+
+    private Console start(Path dir, ConsoleConfig config, Probe probe) throws IOException {
+        // In a lab, etcdctl's variables lead to the cluster, and our path would be wrong.
+        List<String> registryFlags = inLab ? List.of() : OwnFlags.naming(dir);
+        return Console.start(config, () -> UpFeatures.of(dir, registryFlags, probe, config));
+    }
+
+    /**
+     * The line for the end of the start; empty without a console.
+     *
+     * @param terminal any other output may end up in a log, so it doesn't get the token
+     */
+    public static String line(Path dir, boolean terminal) {
+        Path file = dir.resolve(ADDRESS_FILE);
+        String address;
+        try {
+            address = Files.readString(file).strip();
+        } catch (IOException e) {
+            return "";
+        }
+        String hint =
+                "http://127.0.0.1:%d; open the address with its token: %s"
+                        .formatted(
+                                URI.create(address).getPort(), ShellSyntax.current().print(file));
+        return "Console:     " + (terminal ? address : hint) + "\n";
+    }
+
+    public void close(Progress progress) {
+        while (!opened.isEmpty()) {
+            try {
+                opened.pop().close();
+            } catch (Exception e) {
+                progress.notice("the console hasn't closed in order: " + Sentence.of(e));
+            }
+        }
+    }
+}

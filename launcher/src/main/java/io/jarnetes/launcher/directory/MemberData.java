@@ -1,0 +1,156 @@
+package io.jarnetes.launcher.directory;
+
+import io.jarnetes.etcd.ctl.reader.MemberIdentity;
+import io.jarnetes.etcd.storage.backend.Bucket;
+import io.jarnetes.etcd.storage.backend.Meta;
+import io.jarnetes.etcd.storage.bbolt.Cursor;
+import io.jarnetes.etcd.storage.bbolt.Db;
+import io.jarnetes.etcd.storage.bbolt.Options;
+import io.jarnetes.etcd.storage.bbolt.Tx;
+import io.jarnetes.etcd.storage.disk.Disk;
+import io.jarnetes.etcd.storage.disk.DiskException;
+import io.jarnetes.etcd.storage.disk.FileLockedException;
+import io.jarnetes.etcd.storage.membership.Member;
+import io.jarnetes.etcd.storage.membership.MemberJson;
+import io.jarnetes.etcd.storage.mvcc.kv.Revision;
+import io.jarnetes.etcd.storage.wal.Wal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the folder of a stopped member says about its cluster. Only a few pages are read.
+ *
+ * @param revision that of its last write; 0 if there is none
+ * @param writes hashes of its oldest and newest writes
+ * @param restored whether its data began as a snapshot that its WAL can't replay to others
+ * @param members its cluster, if it was restored and hasn't run since; else empty
+ */
+public record MemberData(
+        String name,
+        long clusterId,
+        long memberId,
+        long revision,
+        Map<Revision, Integer> writes,
+        boolean restored,
+        List<Member> members) {
+
+    private static final int SAMPLE = 64;
+    private static final Options READING =
+            Options.DEFAULTS.withReadOnly(true).withLockTimeout(Duration.ofMillis(1));
+
+    /** The first leader has term 2, so only a restore writes a .snap file of term 1. */
+    private static final String RESTORE_SNAP = "0000000000000001-[0-9a-f]{16}\\.snap";
+
+    /** An empty write at the end is the mark of {@code --bump-revision}. */
+    private static final Integer BUMP = Arrays.hashCode(new byte[0]);
+
+    public static boolean exists(Path folder) {
+        return Wal.exists(Disk.real(), wal(folder));
+    }
+
+    /** Whether a running member has the database that lies in this folder. */
+    public static boolean isInUse(Path folder) {
+        try (Db _ = Db.open(Disk.real(), database(folder), READING)) {
+            return false;
+        } catch (DiskException e) {
+            return e instanceof FileLockedException;
+        }
+    }
+
+    /** Empty if the data is missing, in use or damaged. Members report the last two themselves. */
+    public static Optional<MemberData> read(Path folder) {
+        if (!Files.exists(database(folder))) {
+            return Optional.empty();
+        }
+        try (Db db = Db.open(Disk.real(), database(folder), READING)) {
+            MemberIdentity ids = MemberIdentity.read(wal(folder));
+            return Optional.of(db.view(tx -> read(folder, ids, tx)));
+        } catch (RuntimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static MemberData read(Path folder, MemberIdentity ids, Tx tx) {
+        Map<Revision, Integer> writes = new HashMap<>();
+        Cursor keys = cursor(tx, Bucket.KEY);
+        for (int i = 0; i < SAMPLE && (i == 0 ? keys.first() : keys.next()); i++) {
+            writes.put(Revision.decode(keys.keyBytes()), Arrays.hashCode(keys.valueBytes()));
+        }
+        for (int i = 0; i < SAMPLE && (i == 0 ? keys.last() : keys.prev()); i++) {
+            writes.put(Revision.decode(keys.keyBytes()), Arrays.hashCode(keys.valueBytes()));
+        }
+        boolean restored =
+                Disk.real().list(folder.resolve("member/snap")).stream()
+                        .anyMatch(name -> name.matches(RESTORE_SNAP));
+        return new MemberData(
+                String.valueOf(folder.getFileName()),
+                ids.clusterId(),
+                ids.memberId(),
+                writes.keySet().stream().mapToLong(Revision::main).max().orElse(0),
+                writes,
+                restored,
+                restored ? untouchedMembers(tx) : List.of());
+    }
+
+    /** A restore leaves one applied entry for each member, and any run adds more. */
+    private static List<Member> untouchedMembers(Tx tx) {
+        List<Member> members = new ArrayList<>();
+        Cursor stored = cursor(tx, Bucket.MEMBERS);
+        for (boolean on = stored.first(); on; on = stored.next()) {
+            members.add(MemberJson.decode(stored.valueBytes()));
+        }
+        Cursor meta = cursor(tx, Bucket.META);
+        boolean ran =
+                meta.seek(Meta.key(Meta.CONSISTENT_INDEX))
+                        && Meta.number(meta.valueBytes()) > members.size();
+        return ran ? List.of() : members;
+    }
+
+    private static Cursor cursor(Tx tx, Bucket bucket) {
+        return Optional.ofNullable(tx.bucket(bucket.diskNameBytes())).orElseThrow().cursor();
+    }
+
+    public boolean justRestored() {
+        return !members.isEmpty();
+    }
+
+    /** Whether both have the same history, so that the one that is behind can catch up. */
+    public boolean sharesHistoryWith(MemberData other) {
+        if (writes.entrySet().stream()
+                .anyMatch(write ->
+                        !write.getValue()
+                                .equals(
+                                        other.writes.getOrDefault(
+                                                write.getKey(), write.getValue())))) {
+            return false;
+        }
+        if (justRestored() && other.justRestored()) {
+            return revision == other.revision;
+        }
+        return justRestored()
+                ? isBeginningOf(other)
+                : !other.justRestored() || other.isBeginningOf(this);
+    }
+
+    /** A first start after a restore may have ended before this member did anything. */
+    private boolean isBeginningOf(MemberData other) {
+        return other.restored
+                && other.revision >= revision
+                && BUMP.equals(writes.get(new Revision(revision, 0)));
+    }
+
+    private static Path wal(Path folder) {
+        return folder.resolve("member/wal");
+    }
+
+    private static Path database(Path folder) {
+        return folder.resolve("member/snap/db");
+    }
+}

@@ -1,0 +1,159 @@
+package io.jarnetes.launcher.install;
+
+import io.jarnetes.kubeclient.ApiClient;
+import io.jarnetes.kubeclient.Resource;
+import io.jarnetes.kubemodel.Json;
+import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.objects.Lease;
+import io.jarnetes.launcher.Launcher;
+import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.directory.DirectoryLock;
+import io.jarnetes.launcher.reset.Snapshots;
+import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.net.kubeconfig.KubeConfig;
+import io.jarnetes.pki.PkiDirectory;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The training run for the start-up cache of {@code up} and the kube programs. It also runs {@code
+ * open}, which uses this cache, and etcdctl, because the container image has room for only one
+ * cache, which all programs use there. Its argument is a new data directory. With a second argument
+ * it ends by itself when it is done, or earlier if its standard input ends.
+ */
+final class UpRehearsal {
+
+    private static final long LOOK_NANOS = 20_000_000;
+    private static final Pattern ENDPOINT = Pattern.compile("https://[0-9.:]+");
+    private static final String NAME = "rehearsal";
+    private static final int LEASES = 4;
+
+    /** With the start's own requests, enough to get the most used code of a request compiled. */
+    private static final int RENEWALS = 200;
+
+    private static final String DEPLOYMENT =
+            """
+            {"metadata": {"name": "web"},
+             "spec": {"replicas": 2, "selector": {"matchLabels": {"app": "web"}},
+               "template": {"metadata": {"labels": {"app": "web"}},
+                 "spec": {"containers": [{"name": "web", "image": "nginx"}]}}}}
+            """;
+
+    private UpRehearsal() {}
+
+    public static void main(String[] args) {
+        Path dir = Path.of(args[0]).toAbsolutePath();
+        boolean endsByItself = args.length > 1;
+        Thread.ofPlatform()
+                .daemon()
+                .name("rehearsal")
+                .start(() -> {
+                    rehearse(dir);
+                    if (endsByItself) {
+                        Runtime.getRuntime().halt(0);
+                    }
+                });
+        if (endsByItself) {
+            Thread.ofPlatform().daemon().name("input").start(UpRehearsal::endWithInput);
+        }
+        Launcher.exitAfter(List.of("up", "--data-dir", args[0], "--ephemeral-ports"));
+    }
+
+    /** The system closes the input however its other end has died. */
+    private static void endWithInput() {
+        try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            // A broken pipe says the same.
+        }
+        Runtime.getRuntime().halt(1);
+    }
+
+    private static void rehearse(Path dir) {
+        await(() -> DirectoryLock.isReady(dir));
+        try {
+            Matcher endpoint = ENDPOINT.matcher(Files.readString(DataDirectory.envFile(dir)));
+            if (endpoint.find()) {
+                PkiDirectory pki =
+                        new PkiDirectory(dir.resolve("pki"), Clock.systemUTC(), new SecureRandom());
+                try (ApiClient api =
+                        ApiClient.connect(KubeConfig.load(pki.kubeconfig("admin")), NAME)) {
+                    firstTest(api, pki, endpoint.group());
+                    heartbeats(api);
+                }
+                PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
+                String certificates = dir.resolve("pki/etcd").toString();
+                EtcdctlRehearsal.play(endpoint.group(), certificates, nowhere, nowhere);
+                Path snapshot = dir.resolve("rehearsal.db");
+                EtcdctlRehearsal.saveSnapshot(endpoint.group(), certificates, snapshot, nowhere);
+                OpenRehearsal.play(snapshot, dir);
+            }
+            System.out.println("rehearsed");
+        } catch (IOException | RuntimeException e) {
+            System.err.println("rehearsal: " + Sentence.of(e));
+            // Nobody should wait for a rehearsal that has failed, or for its cache.
+            Runtime.getRuntime().halt(1);
+        }
+    }
+
+    /** What most labs and tests begin with: a snapshot, and a Deployment in a new namespace. */
+    private static void firstTest(ApiClient api, PkiDirectory pki, String etcd) throws IOException {
+        try (Snapshots snapshots = new Snapshots(List.of(etcd), pki, List.of())) {
+            snapshots.save(NAME);
+            api.create(Resource.NAMESPACES, "", Json.of("metadata", Json.of("name", NAME)));
+            await(() -> api.find(Resource.SERVICE_ACCOUNTS, NAME, "default").isPresent());
+            KubeObject web = api.create(Resource.DEPLOYMENTS, NAME, Json.parse(DEPLOYMENT));
+            String path = Resource.DEPLOYMENTS.path(web);
+            await(() -> Trees.integer(api.get(path), 0, "status", "readyReplicas") == 2);
+        }
+    }
+
+    /**
+     * What a cluster does when nothing happens. Code that the training hasn't compiled would run in
+     * the interpreter for minutes, and then with the profiling of tier 3 for hours.
+     */
+    private static void heartbeats(ApiClient api) {
+        try (ExecutorService nodes = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int i = 0; i < LEASES; i++) {
+                ObjectNode lease = Json.of("metadata", Json.of("name", NAME + i));
+                nodes.execute(
+                        () -> renew(api, api.create(Resource.LEASES, Lease.NODE_NAMESPACE, lease)));
+            }
+        }
+    }
+
+    private static void renew(ApiClient api, KubeObject created) {
+        KubeObject lease = created;
+        for (int i = 0; i < RENEWALS; i++) {
+            ObjectNode next = lease.copy();
+            next.withObjectProperty("spec")
+                    .put("holderIdentity", NAME)
+                    .put("renewTime", KubeObject.microTime(Clock.systemUTC().instant()));
+            lease = api.update(Resource.LEASES, next);
+        }
+    }
+
+    /**
+     * Waits without a limit: {@code hack/lib/train} gives up on a run that has become idle. The
+     * pauses grow, so that a long wait doesn't look like work.
+     */
+    private static void await(BooleanSupplier condition) {
+        for (long pause = LOOK_NANOS; !condition.getAsBoolean(); pause += pause / 100) {
+            LockSupport.parkNanos(pause);
+        }
+    }
+}

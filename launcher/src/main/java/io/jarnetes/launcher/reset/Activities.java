@@ -1,0 +1,189 @@
+package io.jarnetes.launcher.reset;
+
+import io.jarnetes.apiserver.server.KubeApiserver;
+import io.jarnetes.apiserver.server.storage.Storage;
+import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.base.Activity;
+import io.jarnetes.base.Program;
+import io.jarnetes.kubeclient.Resource;
+import io.jarnetes.kubeclient.Tasks;
+import io.jarnetes.kubeclient.informers.Informer;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.timeout.ProgressTimeout;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/**
+ * The informers, queues and tasks of the controllers, scheduler and nodes in this process. They say
+ * exactly when they are done, which no time of silence in etcd does.
+ */
+final class Activities {
+
+    private static final long POLL_NANOS = 500_000;
+
+    /** A watch that is opened later has missed the announcement, so it is repeated this often. */
+    private static final int POLLS_PER_ANNOUNCEMENT = 100;
+
+    private static final Duration PAUSE_ATTEMPT = Duration.ofSeconds(1);
+
+    private final List<Program> running;
+    private final Duration limit;
+
+    /**
+     * @param limit of each wait, after which it fails with a {@link UserException}
+     */
+    Activities(List<Program> running, Duration limit) {
+        this.running = running;
+        this.limit = limit;
+    }
+
+    /** Resumes the queues when it is closed. */
+    record Pause(List<Activity> paused) implements AutoCloseable {
+        @Override
+        public void close() {
+            paused.forEach(Activity::resume);
+        }
+    }
+
+    /** Waits for the reconciles that are running, and lets no other begin. */
+    Pause pause() {
+        Pause pause = new Pause(new ArrayList<>());
+        ProgressTimeout timeout = new ProgressTimeout(limit);
+        try {
+            for (Activity activity : all()) {
+                while (!activity.pause(PAUSE_ATTEMPT)) {
+                    requireTime(timeout, activity.state().name());
+                }
+                pause.paused().add(activity);
+            }
+            return pause;
+        } catch (InterruptedException e) {
+            pause.close();
+            Thread.currentThread().interrupt();
+            throw new UserException("interrupted while waiting for the controllers", e);
+        } catch (RuntimeException e) {
+            pause.close();
+            throw e;
+        }
+    }
+
+    /** Waits until all informers have handled everything that is in etcd now. */
+    void awaitInformers() {
+        ProgressTimeout timeout = new ProgressTimeout(limit);
+        Map<String, Long> changes = announceChanges(timeout);
+        int polls = 0;
+        for (Activity activity : all()) {
+            // Without its API server, an informer fails and is no longer behind.
+            while (activity instanceof Informer informer && behind(informer, changes)) {
+                requireTime(timeout, informer.state().name());
+                LockSupport.parkNanos(POLL_NANOS);
+                if (++polls % POLLS_PER_ANNOUNCEMENT == 0) {
+                    changes = announceChanges(timeout);
+                }
+            }
+        }
+    }
+
+    private static boolean behind(Informer informer, Map<String, Long> changes) {
+        Resource resource = informer.resource();
+        return informer.behind(
+                changes.getOrDefault(resource.group() + "/" + resource.plural(), 0L));
+    }
+
+    private Map<String, Long> announceChanges(ProgressTimeout timeout) {
+        while (true) {
+            try {
+                return storage().map(Storage::announceChanges).orElse(Map.of());
+            } catch (StorageException e) {
+                requireTime(timeout, "kube-apiserver");
+                LockSupport.parkNanos(POLLS_PER_ANNOUNCEMENT * POLL_NANOS);
+            }
+        }
+    }
+
+    /** Whether only a timer, or somebody else's write, can cause another write. */
+    boolean atRest() {
+        wakeTasks();
+        return busy().isEmpty();
+    }
+
+    /** Waits until {@link #atRest}. */
+    void awaitRest() {
+        ProgressTimeout timeout = new ProgressTimeout(limit);
+        wakeTasks();
+        for (Optional<String> busy = busy(); busy.isPresent(); busy = busy()) {
+            requireTime(timeout, busy.get());
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+    }
+
+    /**
+     * Unlike a queue's key, a sleeping task holds on to its objects. A binding that waits for a
+     * volume must find out now that its Pod is gone, or it would report that after the reset.
+     */
+    private void wakeTasks() {
+        all().stream().filter(Tasks.class::isInstance).forEach(Activity::retryNow);
+    }
+
+    /**
+     * Names something that isn't at rest. If no work ran between two readings, then all writes were
+     * in etcd before the informers caught up, and the handlers have queued nothing for them.
+     */
+    private Optional<String> busy() {
+        Map<Activity, Activity.State> before = states();
+        Optional<Activity.State> busy =
+                before.values().stream().filter(Activity.State::busy).findAny();
+        if (busy.isEmpty()) {
+            awaitInformers();
+            busy =
+                    states().entrySet().stream()
+                            .filter(now -> !now.getValue().equals(before.get(now.getKey())))
+                            .map(Map.Entry::getValue)
+                            .findAny();
+        }
+        return busy.map(Activity.State::name);
+    }
+
+    private Map<Activity, Activity.State> states() {
+        Map<Activity, Activity.State> states = new HashMap<>();
+        for (Activity activity : all()) {
+            if (!(activity instanceof Informer)) {
+                states.put(activity, activity.state());
+            }
+        }
+        return states;
+    }
+
+    /** None while our API server doesn't run: then there is no telling what they have seen. */
+    private List<Activity> all() {
+        return storage().isEmpty()
+                ? List.of()
+                : running.stream()
+                        .flatMap(program -> program.activities().stream())
+                        .filter(Activity::writes)
+                        .toList();
+    }
+
+    private Optional<Storage> storage() {
+        return running.stream()
+                .flatMap(program ->
+                        program instanceof KubeApiserver server
+                                ? server.storage().stream()
+                                : Stream.empty())
+                .findAny();
+    }
+
+    private static void requireTime(ProgressTimeout timeout, String name) {
+        if (timeout.exhausted()) {
+            throw new UserException(
+                    "the control plane hasn't come to rest within %d s, because %s is still busy; see the logs"
+                            .formatted(timeout.waited().toSeconds(), name));
+        }
+    }
+}

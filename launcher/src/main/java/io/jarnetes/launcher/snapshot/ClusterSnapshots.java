@@ -1,0 +1,194 @@
+package io.jarnetes.launcher.snapshot;
+
+import io.jarnetes.base.Invocation;
+import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.backup.Backup;
+import io.jarnetes.launcher.backup.BackupFile;
+import io.jarnetes.launcher.backup.Steps;
+import io.jarnetes.launcher.backup.TemporaryFolder;
+import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.cluster.ControlClient;
+import io.jarnetes.launcher.cluster.FaultPort;
+import io.jarnetes.launcher.cluster.HealthCheck;
+import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.directory.DirectoryLock;
+import io.jarnetes.launcher.directory.MemberData;
+import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.text.UserException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Saves and restores the cluster of a data directory, whether it runs or not. */
+public final class ClusterSnapshots {
+
+    private final Path dir;
+    private final Invocation invocation;
+    private final Remembered remembered;
+    private final UpOptions options;
+    private final CommandLines lines;
+    private final EncryptionKeys keys;
+    private final boolean runs;
+
+    /**
+     * @param remembered of a directory that holds a cluster
+     */
+    public ClusterSnapshots(Path dir, Remembered remembered, Invocation invocation) {
+        this.dir = dir;
+        this.invocation = invocation;
+        this.remembered = remembered;
+        this.options = remembered.lastStart();
+        this.lines = CommandLines.ofLastStart(dir, remembered);
+        this.keys = new EncryptionKeys(dir, remembered);
+        this.runs = DirectoryLock.isHeld(dir);
+        if (!runs) {
+            // Finishes a restore that was killed.
+            DataDirectory.open(dir).close();
+        }
+    }
+
+    /** Returns the saved revision. */
+    public long save(Path file, Instant now) {
+        if (!runs) {
+            new OneCluster(dir, lines.peerUrls()).checkAll();
+        }
+        try (TemporaryFolder folder = new TemporaryFolder(invocation.env());
+                Backup backup = Backup.open(runs ? download(folder) : dir, invocation);
+                Steps steps = new Steps(invocation)) {
+            steps.begin("Writing " + file);
+            long revision = backup.store().position().revision();
+            Settings settings =
+                    new Settings(
+                            now.truncatedTo(ChronoUnit.SECONDS),
+                            revision,
+                            options.members(),
+                            options.nodes(),
+                            options.workers().enabled(),
+                            remembered.identity());
+            SnapshotFile.write(file, backup.database(), keysFor(backup), settings, steps);
+            return revision;
+        } catch (IOException e) {
+            throw new UserException(file + " can't be written: " + Sentence.of(e), e);
+        }
+    }
+
+    private Path download(TemporaryFolder folder) {
+        Path file = folder.newFile(BackupFile.DATABASE);
+        List<String> args = new ArrayList<>(List.of("snapshot", "save", file.toString()));
+        args.add("--endpoints=" + String.join(",", lines.etcdEndpoints()));
+        if (!options.insecureEtcd()) {
+            args.add("--cacert=" + lines.pki().resolve("etcd/ca.crt"));
+            args.add("--cert=" + lines.pki().resolve("etcd/healthcheck-client.crt"));
+            args.add("--key=" + lines.pki().resolve("etcd/healthcheck-client.key"));
+        }
+        try (Steps steps = new Steps(invocation)) {
+            steps.begin("Fetching etcd's snapshot");
+            Subprogram.run(
+                    new EtcdctlProgram(InputStream.nullInputStream())::run, invocation, args);
+        }
+        return file;
+    }
+
+    private @Nullable Path keysFor(Backup backup) {
+        Optional<Path> found = keys.find(keys.lastUsed(), backup.store());
+        if (found.isPresent()) {
+            return found.get();
+        }
+        invocation
+                .err()
+                .println(
+                        "Warning: the keys in "
+                                + keys.lastUsed()
+                                + " don't decrypt all saved Secrets");
+        return Files.isReadable(keys.lastUsed()) ? keys.lastUsed() : null;
+    }
+
+    /**
+     * @param givenKeys null to find them
+     */
+    public void restore(Path source, @Nullable Path givenKeys) {
+        if (runs && options.temporary()) {
+            throw new UserException(
+                    "a temporary control plane can't be restored; start one with `jarnetes up --temporary --from FILE`");
+        }
+        ControlClient up = runs ? ControlClient.of(dir, invocation, "snapshot") : null;
+        if (!runs && members().anyMatch(MemberData::isInUse)) {
+            throw new UserException(
+                    "members of etcd run on "
+                            + dir
+                            + " in processes of their own; stop them first");
+        }
+        try (Staging staging = Staging.begin(dir)) {
+            long revision;
+            Optional<Path> formerKeys = Optional.empty();
+            try (SavedCluster saved = SavedCluster.open(source, invocation)) {
+                Path needed = saved.keys(keys, givenKeys, "--encryption-provider-config FILE");
+                if (runs) {
+                    saved.requireUsable(
+                            keys,
+                            needed,
+                            "stop the control plane, restore, and start it without that flag");
+                }
+                boolean others = needed != null && !EncryptionKeys.same(needed, keys.usual());
+                revision = saved.stage(staging, dir, highestRevision(), others ? needed : null);
+                if (others) {
+                    formerKeys = keys.keepUsual();
+                }
+            }
+            if (up != null) {
+                invocation.out().println("restarting the control plane on the restored data");
+                up.send(FaultPort.RESTORE, List.of(staging.name()));
+            } else {
+                try (DataDirectory _ = DataDirectory.open(dir)) {
+                    new Swap(dir).run(staging.name());
+                }
+            }
+            report(source, revision, formerKeys);
+        }
+    }
+
+    private Stream<Path> members() {
+        return OneCluster.names(options.members()).stream().map(dir::resolve);
+    }
+
+    /** Members may be lost or broken, so earlier restores count too. */
+    private long highestRevision() {
+        return Stream.of(
+                        members()
+                                .flatMap(member -> MemberData.read(member).stream())
+                                .map(MemberData::revision),
+                        new Swap(dir).replaced().stream().map(Swap::revision),
+                        Stream.of(runs ? HealthCheck.of(dir, remembered).revision() : 0))
+                .flatMap(revisions -> revisions)
+                .reduce(0L, Math::max);
+    }
+
+    private void report(Path source, long revision, Optional<Path> formerKeys) {
+        PrintStream out = invocation.out();
+        out.printf(
+                "restored %s at revision %s; %s%n",
+                source, revision, runs ? "the control plane is ready" : "the next start uses it");
+        new Swap(dir)
+                .replaced().stream()
+                        .filter(folder -> Swap.revision(folder) == revision)
+                        .forEach(folder ->
+                                out.printf(
+                                        "the replaced data is in %s, and can be restored from there; that of the last %s restores is kept%n",
+                                        folder, Swap.KEPT));
+        formerKeys.ifPresent(file ->
+                out.printf(
+                        "%s now has the snapshot's keys; the former ones are in %s%n",
+                        keys.usual(), file));
+    }
+}

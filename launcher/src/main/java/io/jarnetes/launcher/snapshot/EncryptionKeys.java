@@ -1,0 +1,125 @@
+package io.jarnetes.launcher.snapshot;
+
+import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.etcd.storage.disk.Disk;
+import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.os.Platform;
+import io.jarnetes.text.Digests;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The EncryptionConfigurations of a data directory. One that a restore replaces is kept for good,
+ * because older snapshots need it.
+ */
+public final class EncryptionKeys {
+
+    public static final String FILE = "encryption-config.yaml";
+
+    private static final String FORMER = "former-encryption-config-";
+
+    private final Path pki;
+    private final Path lastUsed;
+
+    EncryptionKeys(Path dir, Remembered remembered) {
+        this.pki = dir.resolve("pki");
+        this.lastUsed = remembered.encryptionConfig();
+    }
+
+    /** The file that the API server gets unless a flag names another. */
+    Path usual() {
+        return pki.resolve(FILE);
+    }
+
+    Path lastUsed() {
+        return lastUsed;
+    }
+
+    /** The first file that decrypts everything in the store, beginning with {@code preferred}. */
+    Optional<Path> find(Path preferred, StoreReader store) {
+        List<Path> files = new ArrayList<>(List.of(preferred, usual(), lastUsed));
+        Disk.real().list(pki).stream()
+                .filter(name -> name.startsWith(FORMER))
+                .forEach(name -> files.add(pki.resolve(name)));
+        return files.stream().distinct().filter(file -> decrypts(file, store)).findFirst();
+    }
+
+    /** False too if the file is missing or invalid. */
+    public static boolean decrypts(Path file, StoreReader store) {
+        try {
+            return decrypts(StoredValues.decryptedBy(file), store);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    static boolean decrypts(StoredValues keys, StoreReader store) {
+        boolean[] all = {true};
+        store.values("", "", 0, pair -> all[0] = decrypts(keys, pair));
+        return all[0];
+    }
+
+    private static boolean decrypts(StoredValues keys, Pair pair) {
+        byte[] value = pair.value();
+        try {
+            // With AES-CBC, a wrong key sometimes gives garbage instead of an error.
+            return value == null
+                    || !StoredValues.encoding(value).encrypted()
+                    || keys.read(pair.key(), value).object() != null;
+        } catch (StorageException e) {
+            return false;
+        }
+    }
+
+    static boolean same(Path one, Path other) {
+        try {
+            return Files.mismatch(one, other) < 0;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Copies the usual file before it is replaced; returns the copy, if there is such a file. */
+    Optional<Path> keepUsual() {
+        if (!Files.exists(usual())) {
+            return Optional.empty();
+        }
+        try {
+            byte[] digest = Digests.sha256().digest(Files.readAllBytes(usual()));
+            Path kept = pki.resolve(FORMER + HexFormat.of().formatHex(digest, 0, 6) + ".yaml");
+            copy(usual(), kept);
+            Platform.current().syncDirectory(pki);
+            return Optional.of(kept);
+        } catch (IOException e) {
+            throw new UserException("the present keys can't be kept: " + Sentence.of(e), e);
+        }
+    }
+
+    /** The copy is private, and safely on the disk. */
+    static void copy(Path from, Path to) throws IOException {
+        ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(from));
+        try (FileChannel out =
+                Platform.current()
+                        .openPrivate(
+                                to, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE))) {
+            while (bytes.hasRemaining()) {
+                out.write(bytes);
+            }
+            out.force(true);
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package io.jarnetes.launcher.snapshot;
+
+import io.jarnetes.base.Invocation;
+import io.jarnetes.etcd.ctl.etcdutl.EtcdutlProgram;
+import io.jarnetes.etcd.storage.disk.Disk;
+import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.directory.MemberData;
+import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.os.Platform;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A folder in the data directory in which a restore is built for {@link Swap}, while the cluster
+ * may still run. Only one restore runs at a time.
+ */
+public final class Staging implements AutoCloseable {
+
+    private static final String LOCK = "restore.lock";
+
+    private final Path dir;
+    private final FileChannel lock;
+    private final String name = newName();
+
+    private Staging(Path dir, FileChannel lock) {
+        this.dir = dir;
+        this.lock = lock;
+    }
+
+    private static String newName() {
+        return "restore-" + UUID.randomUUID() + ".part";
+    }
+
+    static boolean isFolder(String name) {
+        return name.matches("restore-[0-9a-f-]{36}\\.part");
+    }
+
+    static Staging begin(Path dir) {
+        Staging staging =
+                lock(dir)
+                        .orElseThrow(() ->
+                                new UserException("another restore into " + dir + " is running"));
+        staging.deleteFolders();
+        return staging;
+    }
+
+    /** Deletes what a killed restore has left. */
+    public static void cleanUp(Path dir) {
+        if (Disk.real().list(dir).stream().anyMatch(Staging::isFolder)) {
+            lock(dir).ifPresent(Staging::close);
+        }
+    }
+
+    private static Optional<Staging> lock(Path dir) {
+        try {
+            FileChannel channel =
+                    FileChannel.open(
+                            dir.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            if (channel.tryLock() != null) {
+                return Optional.of(new Staging(dir, channel));
+            }
+            channel.close();
+            return Optional.empty();
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+    }
+
+    String name() {
+        return name;
+    }
+
+    /**
+     * Writes the data of all members.
+     *
+     * @param bump what to add to the revision
+     * @param keys null to leave the cluster's own
+     * @return the new revision
+     */
+    long fill(
+            Path database,
+            long bump,
+            @Nullable Path keys,
+            CommandLines lines,
+            Invocation invocation) {
+        Path fresh = dir.resolve(name).resolve(Swap.NEW);
+        List<String> members = OneCluster.names(lines.peerUrls().size());
+        for (int i = 0; i < members.size(); i++) {
+            Subprogram.run(
+                    new EtcdutlProgram()::run,
+                    invocation,
+                    List.of(
+                            "snapshot",
+                            "restore",
+                            database.toAbsolutePath().toString(),
+                            "--data-dir=" + fresh.resolve(members.get(i)),
+                            "--name=" + members.get(i),
+                            "--initial-advertise-peer-urls=" + lines.peerUrls().get(i),
+                            "--initial-cluster=" + lines.initialCluster(),
+                            // New IDs keep replaced members out of the restored cluster.
+                            "--initial-cluster-token=" + name,
+                            // Opening the backup has checked the hash, and a member's db has none.
+                            "--skip-hash-check",
+                            "--bump-revision=" + bump,
+                            "--mark-compacted"));
+        }
+        long revision = MemberData.read(fresh.resolve(members.getFirst())).orElseThrow().revision();
+        try {
+            if (keys != null) {
+                EncryptionKeys.copy(keys, fresh.resolve(EncryptionKeys.FILE));
+            }
+            Files.createDirectory(fresh.resolveSibling(Swap.OLD + revision));
+            Platform.current().syncDirectory(fresh);
+            Platform.current().syncDirectory(dir.resolve(name));
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+        return revision;
+    }
+
+    private void deleteFolders() {
+        try {
+            for (String folder : Disk.real().list(dir)) {
+                // A running `up` may still be about to take it, and must get all or nothing.
+                Path doomed = dir.resolve(newName());
+                if (isFolder(folder) && Disk.real().tryRename(dir.resolve(folder), doomed)) {
+                    DataDirectory.delete(doomed);
+                }
+            }
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+    }
+
+    private static UserException unwritable(IOException e) {
+        return new UserException("the data directory can't be written: " + Sentence.of(e), e);
+    }
+
+    @Override
+    public void close() {
+        try (lock) {
+            deleteFolders();
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package io.jarnetes.launcher.snapshot;
+
+import io.jarnetes.base.Invocation;
+import io.jarnetes.etcd.ctl.etcdctl.session.UpVariables;
+import io.jarnetes.launcher.text.UserException;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+
+/**
+ * Runs etcdctl or etcdutl in this process. Of their output, the user gets warnings and the error.
+ */
+final class Subprogram {
+
+    private static final String ERROR = "Error: ";
+
+    private Subprogram() {}
+
+    /**
+     * @throws UserException if it fails
+     */
+    static void run(ToIntFunction<Invocation> program, Invocation caller, List<String> args) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+        Map<String, String> env = Map.of(UpVariables.DEFAULTS, "true");
+        int status = program.applyAsInt(new Invocation(args, env, out, out, caller.stop()));
+        List<String> lines = bytes.toString(StandardCharsets.UTF_8).lines().toList();
+        lines.stream().filter(line -> line.startsWith("Warning: ")).forEach(caller.err()::println);
+        if (status != 0 || caller.stop().isDone()) {
+            Optional<String> error =
+                    lines.stream().filter(line -> line.startsWith(ERROR)).findFirst();
+            throw new UserException(
+                    error.map(line -> line.substring(ERROR.length())).orElse("interrupted"));
+        }
+    }
+}

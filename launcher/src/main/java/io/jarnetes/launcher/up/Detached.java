@@ -1,0 +1,142 @@
+package io.jarnetes.launcher.up;
+
+import io.jarnetes.base.Invocation;
+import io.jarnetes.launcher.Launcher;
+import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.directory.Logs;
+import io.jarnetes.launcher.text.CommandName;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.os.Platform;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.ProcessBuilder.Redirect;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * {@code up --detach}: runs the same command in a second process, with the same JVM flags, and
+ * shows that one's output until it is ready. The output goes to a file, so that the JVM's last
+ * words are kept too.
+ */
+public final class Detached {
+
+    /** How the line begins that {@code up} prints when it is ready. */
+    public static final String READY = "ready in ";
+
+    private static final String PROPERTY = "jarnetes.detached";
+    private static final String ERROR = "up: ";
+    private static final long LOOK_NANOS = 20_000_000;
+
+    /** The JVM has added the first three to its flags already; the last names a descriptor. */
+    private static final List<String> NOT_PASSED_ON =
+            List.of(
+                    "JAVA_TOOL_OPTIONS",
+                    "JDK_JAVA_OPTIONS",
+                    "_JAVA_OPTIONS",
+                    "JARNETES_READY_FILE");
+
+    private final Path dir;
+    private final Path log;
+    private final Invocation invocation;
+    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+    private boolean failing;
+
+    public Detached(Path dir, Invocation invocation) {
+        this.dir = dir;
+        this.log = new Logs(DataDirectory.logs(dir)).file("up");
+        this.invocation = invocation;
+    }
+
+    /** Whether this is the second process. */
+    public static boolean isThisProcess() {
+        return Boolean.getBoolean(PROPERTY);
+    }
+
+    /** Returns 0 when the control plane is ready, and otherwise the status with which it ended. */
+    public int start() throws IOException {
+        if (ProcessHandle.current().pid() == 1) {
+            throw new UserException(
+                    "--detach would end this container; give that flag to docker instead");
+        }
+        // The log of a control plane that runs must stay, and a foreign folder must get none.
+        try (DataDirectory directory = DataDirectory.open(dir)) {
+            Files.createDirectories(directory.logs());
+            Files.write(log, new byte[0]);
+        }
+        try (InputStream output = Files.newInputStream(log)) {
+            Process process = builder().start();
+            process.getOutputStream().close();
+            return follow(process, output);
+        }
+    }
+
+    private ProcessBuilder builder() {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        command.addAll(
+                List.of(
+                        "-D" + PROPERTY + "=true",
+                        "-Dstdout.encoding=UTF-8",
+                        "-Dstderr.encoding=UTF-8"));
+        String path = System.getProperty("java.class.path");
+        command.addAll(
+                path.contains(File.pathSeparator)
+                        ? List.of("-cp", path, Launcher.class.getName())
+                        : List.of("-jar", path));
+        command.add("up");
+        command.addAll(invocation.args());
+        ProcessBuilder builder = new ProcessBuilder(command);
+        NOT_PASSED_ON.forEach(builder.environment()::remove);
+        builder.environment().put(CommandName.VARIABLE, CommandName.of(invocation.env()).text());
+        return builder.redirectErrorStream(true).redirectOutput(Redirect.appendTo(log.toFile()));
+    }
+
+    private int follow(Process process, InputStream output) throws IOException {
+        while (true) {
+            boolean ended = !process.isAlive();
+            boolean interrupted = invocation.stop().isDone();
+            if (show(output) && !interrupted && !ended) {
+                return 0;
+            }
+            if (ended) {
+                if (!failing) {
+                    invocation
+                            .err()
+                            .printf(
+                                    "%sthe control plane has ended with status %d; its logs are in %s%n",
+                                    ERROR, process.exitValue(), DataDirectory.logs(dir));
+                }
+                return Math.max(1, process.exitValue());
+            }
+            if (interrupted) {
+                Platform.current().requestStop(process.toHandle(), dir);
+            }
+            LockSupport.parkNanos(LOOK_NANOS);
+        }
+    }
+
+    /** Prints the new lines; returns whether one of them says that it is ready. */
+    private boolean show(InputStream output) throws IOException {
+        boolean ready = false;
+        for (byte next : output.readAllBytes()) {
+            if (next != '\n') {
+                line.write(next);
+                continue;
+            }
+            String text = line.toString(StandardCharsets.UTF_8);
+            line.reset();
+            failing |= text.startsWith(ERROR);
+            ready |= text.startsWith(READY);
+            (failing ? invocation.err() : invocation.out()).println(text);
+        }
+        return ready;
+    }
+}

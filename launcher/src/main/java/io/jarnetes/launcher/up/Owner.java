@@ -1,0 +1,98 @@
+package io.jarnetes.launcher.up;
+
+import io.jarnetes.launcher.ControlPlane;
+import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.text.UserException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The program that started {@code up --temporary}, connected to its standard input. It sends
+ * commands, one on each line, and the control plane ends when that program ends, for whatever
+ * reason. Each command is answered with one line on standard output, {@code ok COMMAND} or {@code
+ * error COMMAND: REASON}.
+ */
+public final class Owner {
+
+    private final BufferedReader commands;
+    private final PrintStream out;
+    private final CompletableFuture<Void> stop;
+    private final CompletableFuture<ControlPlane> cluster = new CompletableFuture<>();
+    private boolean kept;
+
+    /**
+     * @param stop is completed when the owner is gone
+     */
+    public Owner(InputStream in, PrintStream out, CompletableFuture<Void> stop) {
+        this.commands = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
+        this.out = out;
+        this.stop = stop;
+    }
+
+    /** Starts and returns the thread that notices the owner's end. */
+    public Thread watch() {
+        return Thread.ofPlatform().daemon().name("owner").start(this::run);
+    }
+
+    /** Starts to carry out the owner's commands. */
+    public void serve(ControlPlane ready) {
+        cluster.complete(ready);
+    }
+
+    private void run() {
+        try {
+            for (String line = commands.readLine(); line != null; line = commands.readLine()) {
+                out.println(answer(line.strip()));
+                out.flush();
+            }
+        } catch (IOException e) {
+            // If the pipe can't be read, the owner is gone.
+        }
+        if (!kept) {
+            stop.complete(null);
+        }
+    }
+
+    private static Duration duration(String text) {
+        try {
+            Duration duration = Duration.parse(text);
+            if (duration.isPositive()) {
+                return duration;
+            }
+        } catch (DateTimeParseException e) {
+            // The message below also covers this mistake.
+        }
+        throw new UserException("needs a positive duration, such as PT5M");
+    }
+
+    private String answer(String line) {
+        String[] words = line.split(" +", 2);
+        String name = words.length > 1 ? words[1] : "";
+        try {
+            switch (words[0]) {
+                case "save" -> cluster.join().save(name);
+                case "reset" -> cluster.join().reset(name);
+                case "advance" -> {
+                    Duration by = duration(name);
+                    cluster.join().advance(by);
+                }
+                case "kubeconfig" -> cluster.join().kubeconfig();
+                case "keep" -> kept = true;
+                default ->
+                        throw new UserException(
+                                "unknown command; the commands are save NAME, reset NAME, advance"
+                                        + " DURATION, kubeconfig and keep");
+            }
+            return "ok " + line;
+        } catch (RuntimeException e) {
+            return "error " + line + ": " + Sentence.of(e);
+        }
+    }
+}

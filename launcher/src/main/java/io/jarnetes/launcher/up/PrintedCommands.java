@@ -1,0 +1,84 @@
+package io.jarnetes.launcher.up;
+
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.cluster.ComponentRules;
+import io.jarnetes.launcher.directory.Ports;
+import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.network.Machine;
+import io.jarnetes.launcher.text.CommandName;
+import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.workers.WorkerRules;
+import io.jarnetes.pki.Profiles;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The output of {@code up --print-commands}: the command lines that start the same control plane as
+ * separate processes. Printing them neither writes nor starts anything.
+ *
+ * @param commands for standard output, which scripts split into lines and words
+ * @param notes name the flags that only our programs have. They are for standard error, and are
+ *     comments, so that a shell accepts all that is copied from a terminal
+ */
+public record PrintedCommands(List<String> commands, List<String> notes) {
+
+    /**
+     * One command line for each component, in the order in which they depend on each other. If
+     * their certificates don't exist yet, or don't fit the addresses, the command that corrects
+     * this comes first.
+     */
+    public static PrintedCommands of(
+            UpOptions options, boolean inLab, Remembered remembered, CommandName command) {
+        ComponentRules.check(options);
+        WorkerRules.check(options, remembered);
+        if (!options.workers().equals(remembered.workers())) {
+            throw new UserException(
+                    "--print-commands: only a start writes the files for real workers; run `jarnetes up` with these flags once, then print the commands");
+        }
+        Ports ports = Ports.plan(options, remembered.peerPorts());
+        String identity =
+                remembered.identity().isEmpty()
+                        ? Remembered.newIdentity(Machine.name())
+                        : remembered.identity();
+        CommandLines lines =
+                new CommandLines(
+                        options, ports, options.dataDir().toAbsolutePath().normalize(), identity);
+        List<String> printed = new ArrayList<>();
+        Credentials credentials = new Credentials(options, lines, inLab);
+        if (!remembered.exists()) {
+            printed.add(
+                    line(command, "pki", pki(credentials, lines, "init", "--out=" + lines.pki())));
+        } else if (!credentials.lackingNames().isEmpty()
+                || credentials.pointsElsewhere(Profiles.admin())) {
+            printed.add(
+                    line(command, "pki", pki(credentials, lines, "renew", lines.pki().toString())));
+        }
+        List<String> notes = new ArrayList<>();
+        for (CommandLines.Line line : lines.all()) {
+            printed.add(line(command, line.program(), line.args()));
+            for (String flag : line.ownFlags()) {
+                notes.add("# only in Jarnetes: " + line.program() + " " + flag);
+            }
+        }
+        if (options.workers().containers() > 0) {
+            notes.add("# only `up` creates the workers' containers and network");
+        }
+        return new PrintedCommands(printed, notes);
+    }
+
+    private static List<String> pki(Credentials credentials, CommandLines lines, String... first) {
+        List<String> args = new ArrayList<>(List.of(first));
+        args.add("--server=" + lines.apiserverUrl());
+        args.add("--nodes=" + String.join(",", credentials.nodes()));
+        if (!credentials.hosts().isEmpty()) {
+            args.add("--san=" + String.join(",", credentials.hosts()));
+        }
+        return args;
+    }
+
+    private static String line(CommandName command, String program, List<String> args) {
+        return command.text() + " " + program + " " + ShellSyntax.current().line(args);
+    }
+}

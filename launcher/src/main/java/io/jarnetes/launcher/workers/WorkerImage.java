@@ -1,0 +1,128 @@
+package io.jarnetes.launcher.workers;
+
+import io.jarnetes.launcher.Progress;
+import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.text.UserException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.JarURLConnection;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.stream.Stream;
+
+/** Our worker image. The jar has a copy of {@code compose/worker}, so a build needs no checkout. */
+final class WorkerImage {
+
+    private static final String FOLDER = "io/jarnetes/launcher/worker-image/";
+
+    private final Map<String, String> files = new TreeMap<>();
+
+    private WorkerImage() throws IOException, URISyntaxException {
+        URL dockerfile = WorkerImage.class.getResource("/" + FOLDER + "Dockerfile");
+        if (dockerfile == null) {
+            throw new IOException("this jar lacks its files");
+        }
+        if (dockerfile.openConnection() instanceof JarURLConnection jar) {
+            read(jar.getJarFile());
+        } else {
+            read(Path.of(dockerfile.toURI().resolve(".")));
+        }
+    }
+
+    /** Builds the image unless the engine has it, and returns its name. */
+    static String provide(
+            Docker docker, Path logs, Progress progress, CompletableFuture<Void> stop) {
+        try {
+            WorkerImage image = new WorkerImage();
+            if (docker.inspect("image", image.name(), "{{.Id}}").isEmpty()) {
+                Path log = Files.createDirectories(logs).resolve("worker-image.log");
+                progress.notice(
+                        "building the image %s, which takes a few minutes, once; its log is %s"
+                                .formatted(image.name(), log));
+                image.build(
+                        docker,
+                        log,
+                        () -> {
+                            progress.waiting("the worker image");
+                            return stop.isDone();
+                        });
+            }
+            return image.name();
+        } catch (IOException | URISyntaxException e) {
+            throw new UserException("the worker image wasn't built: " + Sentence.of(e), e);
+        }
+    }
+
+    /** The tag changes with the files, so that a newer jar doesn't run an older image. */
+    private String name() {
+        return "jarnetes-worker:" + ClusterLabel.shortHash(files.toString());
+    }
+
+    private void read(JarFile jar) throws IOException {
+        for (JarEntry entry : Collections.list(jar.entries())) {
+            if (entry.getName().startsWith(FOLDER) && !entry.isDirectory()) {
+                try (InputStream in = jar.getInputStream(entry)) {
+                    files.put(
+                            entry.getName().substring(FOLDER.length()),
+                            new String(in.readAllBytes(), StandardCharsets.UTF_8));
+                }
+            }
+        }
+    }
+
+    private void read(Path folder) throws IOException {
+        try (Stream<Path> all = Files.list(folder)) {
+            for (Path file : all.toList()) {
+                files.put(String.valueOf(file.getFileName()), Files.readString(file));
+            }
+        }
+    }
+
+    private void build(Docker docker, Path log, BooleanSupplier stopped) throws IOException {
+        try (Scratch context = Scratch.create()) {
+            for (Map.Entry<String, String> file : files.entrySet()) {
+                Files.writeString(context.dir().resolve(file.getKey()), file.getValue());
+            }
+            ProcessBuilder build = docker.command(arguments(context.dir()));
+            // Only BuildKit skips the stage that downloads the programs. It may need buildx.
+            if (!System.getenv().getOrDefault("JARNETES_WORKER_PROGRAMS", "").isEmpty()) {
+                build.environment().putIfAbsent("DOCKER_BUILDKIT", "1");
+            }
+            Process process =
+                    Docker.start(build.redirectErrorStream(true).redirectOutput(log.toFile()));
+            if (!Docker.await(process, stopped)) {
+                throw new IOException("the build was stopped");
+            }
+            if (process.exitValue() != 0) {
+                String end = Docker.end(log.toFile());
+                throw new IOException(
+                        end.substring(end.lastIndexOf('\n') + 1).strip() + "; see " + log);
+            }
+        }
+    }
+
+    /**
+     * Docker takes the values of the build arguments from the variables, as it does for the labs.
+     */
+    private List<String> arguments(Path context) {
+        String network = System.getenv().getOrDefault("JARNETES_BUILD_NETWORK", "");
+        return List.of(
+                "build",
+                "--tag=" + name(),
+                "--build-arg=JARNETES_BASE",
+                "--build-arg=JARNETES_WORKER_PROGRAMS",
+                "--network=" + (network.isEmpty() ? "default" : network),
+                context.toString());
+    }
+}

@@ -1,0 +1,198 @@
+package io.jarnetes.launcher.cli;
+
+import static io.jarnetes.launcher.snapshot.Fixtures.put;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.jarnetes.apiserver.server.storage.encryption.EncryptionConfig;
+import io.jarnetes.etcd.ctl.etcdutl.EtcdutlProgram;
+import io.jarnetes.etcd.ctl.reader.SnapshotReader;
+import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
+import io.jarnetes.etcd.raft.message.Entry;
+import io.jarnetes.etcd.raft.message.EntryType;
+import io.jarnetes.etcd.raft.message.HardState;
+import io.jarnetes.etcd.storage.disk.Disk;
+import io.jarnetes.etcd.storage.wal.Wal;
+import io.jarnetes.etcd.storage.wal.WalOptions;
+import io.jarnetes.etcd.storage.wal.WalSnapshot;
+import io.jarnetes.launcher.Commands;
+import io.jarnetes.launcher.directory.MemberData;
+import io.jarnetes.launcher.snapshot.EncryptionKeys;
+import io.jarnetes.launcher.snapshot.Swap;
+import io.jarnetes.pki.PkiDirectory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Clusters that are stopped. */
+@SuppressWarnings("NullAway.Init") // set before each test
+class SnapshotCommandTest {
+    private static final String SECRET = "/registry/secrets/default/s";
+
+    @TempDir Path top;
+    private Path ours;
+    private Path theirs;
+
+    @BeforeEach
+    void create() throws Exception {
+        ours = cluster("ours");
+        theirs = cluster("theirs");
+    }
+
+    /** A data directory, and beside it a plain snapshot with a Secret. */
+    private Path cluster(String name) throws Exception {
+        Path dir = Files.createDirectory(top.resolve(name));
+        Files.writeString(dir.resolve("jarnetes.properties"), "members=1\netcd-peer-ports=1\n");
+        new PkiDirectory(dir.resolve("pki"), Clock.systemUTC(), new SecureRandom()).encryption();
+        put(plain(dir), "/registry/namespaces/default", name);
+        put(
+                plain(dir),
+                SECRET,
+                EncryptionConfig.anyKey("", Files.readString(keys(dir)), new SecureRandom())
+                        .toStorage("{\"kind\":\"Secret\"}".getBytes(UTF_8), SECRET));
+        snapshot(dir, "restore", plain(dir));
+        return dir;
+    }
+
+    private static Path plain(Path dir) {
+        return Path.of(dir + ".db");
+    }
+
+    private static Path keys(Path dir) {
+        return dir.resolve("pki").resolve(EncryptionKeys.FILE);
+    }
+
+    private static String snapshot(Path dir, Object... words) throws Exception {
+        return Commands.run(
+                        new SnapshotCommand(),
+                        Stream.concat(Stream.of(words), Stream.of("--data-dir=" + dir))
+                                .map(Object::toString)
+                                .toArray(String[]::new))
+                .output();
+    }
+
+    private String state() {
+        try (SnapshotReader store = SnapshotReader.open(ours.resolve("etcd-1/member/snap/db"))) {
+            assertThat(EncryptionKeys.decrypts(keys(ours), store)).isTrue();
+            byte[] value =
+                    Objects.requireNonNull(store.get("/registry/namespaces/default", 0)).value();
+            return new String(Objects.requireNonNull(value), UTF_8);
+        }
+    }
+
+    private long revision() {
+        return MemberData.read(ours.resolve("etcd-1")).orElseThrow().revision();
+    }
+
+    @Test
+    void keysComeWithTheFileAndNothingIsLost() throws Exception {
+        Path file = top.resolve("class.zip");
+        snapshot(theirs, "save", file);
+        long before = revision();
+        assertThat(snapshot(ours, "restore", file))
+                .contains("the replaced data is in ", "the former ones are in ");
+        assertThat(state()).isEqualTo("theirs");
+        assertThat(revision()).isGreaterThan(before);
+
+        snapshot(ours, "restore", new Swap(ours).replaced().getFirst());
+        assertThat(state()).isEqualTo("ours");
+
+        before = revision();
+        snapshot(ours, "restore", plain(theirs));
+        assertThat(state()).isEqualTo("theirs");
+        assertThat(revision()).as("of an older snapshot").isGreaterThan(before);
+        assertThat(new Swap(ours).replaced()).hasSize(Swap.KEPT);
+    }
+
+    @Test
+    void aNamedSnapshotIsListedAndHasAnOrdinarySnapshotInside() throws Exception {
+        snapshot(ours, "save", "lesson-1");
+        assertThat(snapshot(ours, "list"))
+                .containsPattern("\nlesson-1 +20\\S+Z +" + revision() + " ");
+        Path inside = top.resolve("inside.db");
+        try (ZipFile zip = new ZipFile(ours.resolve("snapshots/lesson-1.zip").toFile())) {
+            assertThat(zip.stream().map(Object::toString))
+                    .containsExactly("etcd.db", "encryption.yaml", "cluster.properties");
+            Files.copy(zip.getInputStream(zip.getEntry("etcd.db")), inside);
+        }
+        assertThat(
+                        Commands.run(
+                                        new EtcdutlProgram(),
+                                        "snapshot",
+                                        "restore",
+                                        inside.toString(),
+                                        "--data-dir=" + top.resolve("other"))
+                                .status())
+                .isZero();
+        assertThat(snapshot(ours, "restore", "lesson-1")).doesNotContain("former");
+    }
+
+    @Test
+    void aKilledMembersSnapshotHasTheWritesThatOnlyItsWalHas() throws Exception {
+        PutRequest.Builder put =
+                PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("/registry/namespaces/default"))
+                        .setValue(ByteString.copyFromUtf8("only logged"));
+        byte[] request = InternalRaftRequest.newBuilder().setPut(put).build().toByteArray();
+        try (Wal wal =
+                Wal.open(
+                                Disk.real(),
+                                ours.resolve("etcd-1/member/wal"),
+                                new WalSnapshot(1, 1, null),
+                                WalOptions.DEFAULTS)
+                        .wal()) {
+            wal.save(new HardState(2, 0, 2), List.of(new Entry(EntryType.NORMAL, 2, 2, request)));
+        }
+        snapshot(ours, "save", "killed");
+        snapshot(ours, "restore", "killed");
+        assertThat(state()).isEqualTo("only logged");
+    }
+
+    @Test
+    void badInputChangesNothing() throws Exception {
+        Path zip = top.resolve("good.zip");
+        snapshot(theirs, "save", zip);
+        byte[] bytes = Files.readAllBytes(zip);
+        long revision = revision();
+
+        refused("no key of this cluster decrypts", plain(theirs));
+        refused(
+                "don't decrypt the Secrets",
+                plain(theirs),
+                "--encryption-provider-config=" + keys(ours));
+        refused(
+                "can't be used",
+                plain(theirs),
+                "--encryption-provider-config=" + top.resolve("missing"));
+        refused(
+                "is cut short",
+                Files.write(top.resolve("cut.zip"), Arrays.copyOf(bytes, bytes.length / 2)));
+        refused("is empty", Files.createFile(top.resolve("empty.db")));
+        refused("has no Kubernetes cluster", put(top.resolve("foreign.db"), "color", "blue"));
+        refused("there is no snapshot or file", "typo");
+        assertThatThrownBy(() -> snapshot(top.resolve("none"), "restore", zip))
+                .hasMessageContaining("up --from FILE");
+        assertThat(revision()).isEqualTo(revision);
+        assertThat(ours.toFile().list()).noneMatch(name -> name.matches("replaced|.*part"));
+
+        snapshot(ours, "restore", plain(theirs), "--encryption-provider-config=" + keys(theirs));
+        assertThat(state()).isEqualTo("theirs");
+    }
+
+    private void refused(String why, Object... words) {
+        Object[] all = Stream.concat(Stream.of("restore"), Stream.of(words)).toArray();
+        assertThatThrownBy(() -> snapshot(ours, all)).hasMessageContaining(why);
+    }
+}

@@ -1,0 +1,154 @@
+package io.jarnetes.launcher.snapshot;
+
+import static io.jarnetes.launcher.snapshot.Fixtures.put;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.jarnetes.etcd.ctl.etcdutl.EtcdutlProgram;
+import io.jarnetes.launcher.Commands;
+import io.jarnetes.launcher.directory.DataDirectory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nothing listens at the URLs here: only the members' folders are read. */
+@SuppressWarnings("NullAway.Init") // set before each test
+class OneClusterTest {
+    private static final List<String> URLS =
+            List.of("https://127.0.0.1:1", "https://127.0.0.1:2", "https://127.0.0.1:3");
+
+    @TempDir Path dir;
+    private Path snapshot;
+    private OneCluster cluster;
+
+    @BeforeEach
+    void save() {
+        snapshot = put(dir.resolve("snapshot.db"), "uid", "one");
+        cluster = new OneCluster(dir, URLS);
+    }
+
+    private void restoreAlone(int member, String... flags) throws Exception {
+        Path folder = dir.resolve("etcd-" + member);
+        if (Files.exists(folder)) {
+            DataDirectory.delete(folder);
+        }
+        List<String> words = new ArrayList<>(List.of(flags));
+        words.addAll(
+                0,
+                List.of(
+                        "snapshot",
+                        "restore",
+                        snapshot.toString(),
+                        "--skip-hash-check",
+                        "--data-dir=" + folder));
+        Commands.Result result = Commands.run(new EtcdutlProgram(), words.toArray(String[]::new));
+        assertThat(result.status()).as(result.output()).isZero();
+    }
+
+    private void restore(long bump, int... members) throws Exception {
+        for (int member : members) {
+            restoreAlone(
+                    member,
+                    "--name=etcd-" + member,
+                    "--initial-advertise-peer-urls=" + URLS.get(member - 1),
+                    "--initial-cluster=etcd-1=%s,etcd-2=%s,etcd-3=%s".formatted(URLS.toArray()),
+                    "--bump-revision=" + bump,
+                    "--mark-compacted=" + (bump > 0));
+        }
+    }
+
+    private void run(String value, int... members) {
+        for (int member : members) {
+            put(dir.resolve("etcd-" + member + "/member/snap/db"), "key", value);
+        }
+    }
+
+    /** Makes the members of a cluster that was never restored. */
+    private void startNew() throws Exception {
+        restore(0, 1, 2, 3);
+        run("first", 1, 2, 3);
+        for (String name : OneCluster.names(3)) {
+            Files.delete(dir.resolve(name + "/member/snap/0000000000000001-0000000000000003.snap"));
+        }
+    }
+
+    private void refused(String why) {
+        assertThatThrownBy(cluster::checkAll)
+                .hasMessageContainingAll(why, "`jarnetes snapshot restore FILE --data-dir ");
+    }
+
+    @Test
+    void membersThatWereRestoredOneByOneAreRefusedUnlessThereIsOnlyOne() throws Exception {
+        restoreAlone(1);
+        new OneCluster(dir, URLS.subList(0, 1)).checkAll();
+        refused("none is in etcd-2 and etcd-3");
+        restoreAlone(2);
+        restoreAlone(3);
+        refused("the same member ID");
+        restore(0, 2, 3);
+        refused("different cluster IDs");
+    }
+
+    @Test
+    void aRestoreNeedsOneSnapshotAndThePeerUrlsOfUp() throws Exception {
+        restore(0, 1, 2, 3);
+        cluster.checkAll();
+        assertThatThrownBy(new OneCluster(dir, URLS.reversed())::checkAll)
+                .hasMessageContaining("other peer URLs");
+        put(snapshot, "later", "write");
+        restore(0, 3);
+        refused("weren't restored from the same snapshot");
+    }
+
+    @Test
+    void equalIdsAreNotEnough() throws Exception {
+        startNew();
+        run("ahead", 1, 2);
+        cluster.checkAll();
+        run("another cluster's", 3);
+        refused("etcd-1 and etcd-3 have the data of different clusters");
+        restore(0, 3);
+        refused("etcd-1 and etcd-3 have the data of different clusters");
+    }
+
+    @Test
+    void anEmptyMemberCatchesUpOnlyFromAMajorityWithTheWholeLog() throws Exception {
+        startNew();
+        DataDirectory.delete(dir.resolve("etcd-3"));
+        cluster.checkAll();
+        DataDirectory.delete(dir.resolve("etcd-2"));
+        refused("none is in etcd-2 and etcd-3");
+        restore(0, 1, 2);
+        refused("none is in etcd-3");
+    }
+
+    @Test
+    void theFirstStartAfterARestoreMayBeKilled() throws Exception {
+        restore(1000, 1, 2, 3);
+        run("first", 1, 3);
+        cluster.checkAll();
+        cluster.checkUnchanged("etcd-2");
+    }
+
+    @Test
+    void aMemberRejoinsOnlyWithItsOwnData() throws Exception {
+        cluster.checkAll();
+        cluster.checkUnchanged("etcd-1");
+        startNew();
+        cluster.ended("etcd-1");
+        run("later", 1);
+        cluster.checkUnchanged("etcd-1");
+        restore(0, 1, 2);
+        for (String name : List.of("etcd-1", "etcd-2")) {
+            assertThatThrownBy(() -> cluster.checkUnchanged(name))
+                    .hasMessageContaining("was replaced");
+        }
+        DataDirectory.delete(dir.resolve("etcd-1"));
+        assertThatThrownBy(() -> cluster.checkUnchanged("etcd-1"))
+                .hasMessageContaining("has no data");
+    }
+}
