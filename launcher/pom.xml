@@ -267,7 +267,7 @@
             <executions>
               <execution>
                 <id>size-of-the-jar</id>
-                <phase>package</phase>
+                <phase>verify</phase>
                 <goals>
                   <goal>enforce</goal>
                 </goals>
