@@ -12,9 +12,9 @@
   <artifactId>runtime</artifactId>
   <packaging>pom</packaging>
   <name>Jarnetes runtime</name>
-  <description>The Kubernetes control plane that io.jarnetes:testing runs, on any system. It has a Java and a start-up cache for the kind of machine that built it, which the classifier names.</description>
+  <description>The Kubernetes control plane that io.jarnetes:testing runs, on any system. It needs Java 25 or newer. With a classifier, it brings a Java and a start-up cache for that kind of machine.</description>
 
-  <!-- Only hack/package builds this: it makes the jar first. -->
+  <!-- Only hack/package builds this: it makes both jars first. -->
   <build>
     <plugins>
       <plugin>
@@ -34,9 +34,8 @@
                   <file>${project.build.directory}/runtime.jar</file>
                   <type>jar</type>
                 </artifact>
-                <!-- For projects that add the runtime of another kind of machine. -->
                 <artifact>
-                  <file>${project.build.directory}/runtime.jar</file>
+                  <file>${project.build.directory}/runtime-${jarnetes.platform}.jar</file>
                   <type>jar</type>
                   <classifier>${jarnetes.platform}</classifier>
                 </artifact>

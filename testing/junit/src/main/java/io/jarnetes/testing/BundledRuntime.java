@@ -14,9 +14,9 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /**
- * The control plane from the dependency {@code io.jarnetes:runtime}. It holds a package for one
- * platform, whose jar serves all others too. It is unpacked once into the user's cache folder,
- * where later runs find it.
+ * The control plane from the dependency {@code io.jarnetes:runtime}. It holds the jar, or, with a
+ * classifier, a package for one platform, whose jar serves all others too. It is unpacked once into
+ * the user's cache folder, where later runs find it.
  *
  * <p>A JVM may refuse a start-up cache if the jar's modification time has changed, so unpacked
  * files get their original times.
@@ -67,7 +67,7 @@ final class BundledRuntime {
     }
 
     /**
-     * The jar from the package of any platform; empty if there is no such dependency.
+     * The jar alone, from either kind of artifact; empty if there is no such dependency.
      *
      * @throws JarnetesException if it can't be unpacked
      */

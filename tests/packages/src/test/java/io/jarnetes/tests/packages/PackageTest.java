@@ -146,7 +146,21 @@ class PackageTest {
                         + project;
         assertThat(tools.ok(maven + " && maven -Dmaven.repo.local=" + dir.resolve("m2") + " test"))
                 .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
-        // The example for Spring Boot is a project of its own, too.
+        String unpacked = "ls " + dir.resolve("caches") + "/jarnetes/[0-9]*/";
+        assertThat(tools.ok(unpacked).lines()).contains("jarnetes.jar").doesNotContain("java");
+        assertThat(tools.ok("find " + repository + " -name '*.jar' -size +40M"))
+                .hasLineCount(1)
+                .contains("-linux-");
+        // The example for Spring Boot is a project of its own, too. Here it adds the classifier.
+        String classified =
+                """
+                <artifactId>runtime</artifactId><version>%s</version>
+                <classifier>linux-%s</classifier></dependency>
+                <dependency><groupId>io.jarnetes</groupId>$0
+                """
+                        .formatted(
+                                said.replaceAll("(?s).*:testing:(\\S+) .*", "$1"),
+                                tools.ok("uname -m").strip());
         String example = "testing/examples/spring-boot";
         tools.ok(
                 "rm -r %1$s && cp -R %2$s %1$s && rm -rf %1$s/target"
@@ -154,9 +168,11 @@ class PackageTest {
         Files.writeString(
                 project.resolve("pom.xml"),
                 Files.readString(project.resolve("pom.xml"))
+                        .replaceFirst("<artifactId>testing</artifactId>", classified)
                         .replace("</project>", packed + "</project>"));
         assertThat(tools.ok(maven + " && maven -Dmaven.repo.local=" + dir.resolve("m2") + " test"))
                 .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+        assertThat(tools.ok(unpacked).lines()).contains("java", "jarnetes.aot");
         // Otherwise JUnit would warn about every link that leads out of its folder.
         tools.ok("rm -r " + dir.resolve("m2"));
     }
