@@ -4,8 +4,13 @@
 #
 # Docker's classic builder and Podman must build it too, so it has no --mount, SHELL or heredoc.
 ARG JARNETES_BASE=debian:trixie-slim
+# A prebuilt image, which the last stage takes instead of building one.
+ARG JARNETES_IMAGE
 
 FROM ${JARNETES_BASE} AS jdk
+# BuildKit skips this stage for a prebuilt image. The classic builder would go on to build everything.
+ARG JARNETES_IMAGE
+RUN [ -z "$JARNETES_IMAGE" ] || { echo "Run 'docker pull $JARNETES_IMAGE', and start the lab without --build." >&2; exit 1; }
 # The JDK's package needs the folder of manual pages, which slim images lack.
 RUN mkdir -p /usr/share/man/man1 && apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
@@ -35,7 +40,7 @@ RUN mkdir -p ~/.m2 && bash hack/lib/image/maven-settings /settings > ~/.m2/setti
 RUN bash -euo pipefail -c \
       'top=/src; . hack/lib/java; . hack/lib/build; . hack/lib/bundle; need_java; bundle /opt/jarnetes up'
 
-FROM ${JARNETES_BASE}
+FROM ${JARNETES_BASE} AS built
 # The package ca-certificates picks these up.
 COPY --from=sources /authorities /usr/local/share/ca-certificates
 RUN apt-get update \
@@ -57,3 +62,7 @@ WORKDIR /data
 HEALTHCHECK --interval=3s --timeout=60s --start-period=10m --retries=20 CMD ["/opt/lab/health"]
 ENTRYPOINT ["/usr/local/bin/jarnetes"]
 CMD ["--help"]
+
+# The labs pull through this stage. If Compose pulled, it would also ask Docker Hub for `jarnetes`,
+# and would compile whenever a pull fails.
+FROM ${JARNETES_IMAGE:-built}

@@ -18,7 +18,7 @@ services:
 
   # `docker compose run --rm start-over` stops all labs, and deletes their data and certificates.
   start-over:
-    image: jarnetes
+    image: ${JARNETES_IMAGE:-jarnetes}
     pull_policy: never
     profiles: [start-over]
     network_mode: none

@@ -7,7 +7,7 @@ networks:
     external: true
 
 x-jarnetes: &jarnetes
-  image: jarnetes
+  image: ${JARNETES_IMAGE:-jarnetes}
   pull_policy: never
   # SELinux would deny the mounted folders and the socket.
   security_opt: [label=disable]
@@ -86,12 +86,12 @@ services:
       - ./kube-scheduler.yaml:/etc/kubernetes/kube-scheduler.yaml:ro
       - ${CERTS:-./certs}:/var/lib/kubernetes:ro
 
-  # Builds the image if there is none, and says what to type when the lab is ready.
+  # Provides the image if there is none, and says what to type when the lab is ready.
   guide:
     <<: *jarnetes
     build:
       context: ../..
-      args: [JARNETES_BASE]
+      args: [JARNETES_BASE, JARNETES_IMAGE]
       network: ${JARNETES_BUILD_NETWORK:-}
     entrypoint:
       - /opt/lab/guide
@@ -119,5 +119,5 @@ services:
       KUBECONFIG: /certs/admin.kubeconfig
     volumes:
       - .:/lab
-      - ${CERTS:-./certs}:/certs:ro
+      - ${CERTS:-./certs}:/certs
       - ${DOCKER_SOCKET:-/var/run/docker.sock}:/run/docker.sock

@@ -7,7 +7,7 @@ networks:
     external: true
 
 x-jarnetes: &jarnetes
-  image: jarnetes
+  image: ${JARNETES_IMAGE:-jarnetes}
   pull_policy: never
   # SELinux would deny the mounted folders and the socket.
   security_opt: [label=disable]
@@ -45,12 +45,12 @@ services:
     ports:
       - ${LAB_ADDRESS:-127.0.0.1}:${APISERVER_1_PORT:-6444}:6443
 
-  # Builds the image if there is none, and says what to type when the lab is ready.
+  # Provides the image if there is none, and says what to type when the lab is ready.
   guide:
     <<: *jarnetes
     build:
       context: ../..
-      args: [JARNETES_BASE]
+      args: [JARNETES_BASE, JARNETES_IMAGE]
       network: ${JARNETES_BUILD_NETWORK:-}
     entrypoint: [/opt/lab/guide, "kube-apiserver-1:6443"]
     environment:
@@ -70,5 +70,5 @@ services:
       KUBECONFIG: /certs/admin.kubeconfig
     volumes:
       - .:/lab
-      - ${CERTS:-../02-control-plane/certs}:/certs:ro
+      - ${CERTS:-../02-control-plane/certs}:/certs
       - ${DOCKER_SOCKET:-/var/run/docker.sock}:/run/docker.sock

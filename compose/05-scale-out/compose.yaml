@@ -10,7 +10,7 @@ networks:
     external: true
 
 x-jarnetes: &jarnetes
-  image: jarnetes
+  image: ${JARNETES_IMAGE:-jarnetes}
   pull_policy: never
   # SELinux would deny the mounted folders and the socket.
   security_opt: [label=disable]
@@ -66,12 +66,12 @@ services:
     ports:
       - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_5_PORT:-2383}:2379
 
-  # Builds the image if there is none, and says what to type when the lab is ready.
+  # Provides the image if there is none, and says what to type when the lab is ready.
   guide:
     <<: *jarnetes
     build:
       context: ../..
-      args: [JARNETES_BASE]
+      args: [JARNETES_BASE, JARNETES_IMAGE]
       network: ${JARNETES_BUILD_NETWORK:-}
     entrypoint: [/opt/lab/guide, "etcd-4:2379", "etcd-5:2379"]
     environment:

@@ -2,7 +2,7 @@
 # data lie in the folder jarnetes-data, or in the one that DATA names. The ports are the same inside
 # and outside, so that the kubeconfig is right for both.
 x-jarnetes: &jarnetes
-  image: jarnetes
+  image: ${JARNETES_IMAGE:-jarnetes}
   pull_policy: never
   # SELinux would deny the mounted folders and the socket.
   security_opt: [label=disable]
@@ -41,12 +41,12 @@ services:
       # The console; never on LAB_ADDRESS. Without CONSOLE_PORT, Docker chooses a free port.
       - 127.0.0.1:${CONSOLE_PORT:-}:7380
 
-  # Builds the image if there is none, and says what to type when the lab is ready.
+  # Provides the image if there is none, and says what to type when the lab is ready.
   guide:
     <<: *jarnetes
     build:
       context: ../..
-      args: [JARNETES_BASE]
+      args: [JARNETES_BASE, JARNETES_IMAGE]
       network: ${JARNETES_BUILD_NETWORK:-}
     entrypoint: [/opt/lab/guide, "jarnetes:${APISERVER_PORT:-6443}", "/data/jarnetes-data/jarnetes.env"]
     environment:

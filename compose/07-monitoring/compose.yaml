@@ -7,7 +7,7 @@ networks:
     external: true
 
 x-jarnetes: &jarnetes
-  image: jarnetes
+  image: ${JARNETES_IMAGE:-jarnetes}
   pull_policy: never
   # SELinux would deny the mounted folders and the socket.
   security_opt: [label=disable]
@@ -17,10 +17,21 @@ x-jarnetes: &jarnetes
   networks: [etcd]
 
 services:
+  # Creates the certificates of 02-control-plane if they are missing. Prometheus would drop the jobs
+  # that need them, and not try again when that lab starts.
+  certs:
+    <<: *jarnetes
+    command: [pki, init, --out, /certs]
+    volumes:
+      - ${CERTS:-../02-control-plane/certs}:/certs
+      - .:/lab:ro
+
   prometheus:
     image: prom/prometheus:v2.54.1
     security_opt: [label=disable]
     container_name: prometheus
+    depends_on:
+      certs: {condition: service_completed_successfully}
     logging: *logging
     # The image's own user can't read the administrator's key, which the API server wants to see.
     user: root
@@ -46,12 +57,12 @@ services:
     ports:
       - ${LAB_ADDRESS:-127.0.0.1}:${GRAFANA_PORT:-3000}:3000
 
-  # Builds the image if there is none, and says what to type when the lab is ready.
+  # Provides the image if there is none, and says what to type when the lab is ready.
   guide:
     <<: *jarnetes
     build:
       context: ../..
-      args: [JARNETES_BASE]
+      args: [JARNETES_BASE, JARNETES_IMAGE]
       network: ${JARNETES_BUILD_NETWORK:-}
     entrypoint: [/opt/lab/guide, "prometheus:9090", "grafana:3000"]
     environment:
@@ -72,5 +83,5 @@ services:
       KUBECONFIG: /certs/admin.kubeconfig
     volumes:
       - .:/lab
-      - ${CERTS:-../02-control-plane/certs}:/certs:ro
+      - ${CERTS:-../02-control-plane/certs}:/certs
       - ${DOCKER_SOCKET:-/var/run/docker.sock}:/run/docker.sock

@@ -1,7 +1,7 @@
 # The control plane and two workers that run real containers. The control plane's data lie in the
 # folder jarnetes-data; the workers keep images and volumes in Docker's volumes. See docs/guide/workers.md.
 x-jarnetes: &jarnetes
-  image: jarnetes
+  image: ${JARNETES_IMAGE:-jarnetes}
   pull_policy: never
   # SELinux would deny the mounted folders and the socket.
   security_opt: [label=disable]
@@ -10,7 +10,7 @@ x-jarnetes: &jarnetes
     options: {max-size: 20m, max-file: "2"}
 
 x-worker-image: &worker-image
-  image: jarnetes-worker
+  image: ${JARNETES_IMAGE:-jarnetes}-worker
   pull_policy: never
   environment:
     OFFLINE: ${OFFLINE:-false}
@@ -41,7 +41,7 @@ services:
     <<: *worker-image
     build:
       context: ../worker
-      args: [JARNETES_BASE, JARNETES_WORKER_PROGRAMS]
+      args: [JARNETES_BASE, JARNETES_IMAGE, JARNETES_WORKER_PROGRAMS]
       network: ${JARNETES_BUILD_NETWORK:-}
     command: routes
     labels: [io.jarnetes.console]
@@ -107,12 +107,12 @@ services:
       - ./jarnetes-data/join:/join:ro
       - worker-2:/var
 
-  # Builds the image if there is none, and says what to type when the lab is ready.
+  # Provides the image if there is none, and says what to type when the lab is ready.
   guide:
     <<: *jarnetes
     build:
       context: ../..
-      args: [JARNETES_BASE]
+      args: [JARNETES_BASE, JARNETES_IMAGE]
       network: ${JARNETES_BUILD_NETWORK:-}
     depends_on:
       control-plane: {condition: service_healthy}
@@ -147,6 +147,7 @@ services:
         ${NODE_PORT:-30080}=worker-1:30080
       JARNETES_CLUSTER: ${COMPOSE_PROJECT_NAME}
       JARNETES_DATA_DIR: /lab/jarnetes-data
+      JARNETES_IMAGE: ${JARNETES_IMAGE:-}
       JARNETES_UP_HOST: control-plane
       JARNETES_ETCDCTL_DEFAULTS: "true"
       CONSOLE_TOKEN_FILE: /lab/jarnetes-data/console.token

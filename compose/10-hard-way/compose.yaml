@@ -1,7 +1,7 @@
 # A control plane as "Kubernetes the hard way" sets it up, and a machine, node-0, that you make a
 # worker by hand. To reach it, use the tools' shell.
 x-jarnetes: &jarnetes
-  image: jarnetes
+  image: ${JARNETES_IMAGE:-jarnetes}
   pull_policy: never
   # SELinux would deny the mounted folders and the socket.
   security_opt: [label=disable]
@@ -11,7 +11,7 @@ x-jarnetes: &jarnetes
 
 # A node starts containers itself, so it has nearly all rights of the host's root.
 x-node: &node
-  image: jarnetes-worker
+  image: ${JARNETES_IMAGE:-jarnetes}-worker
   pull_policy: never
   command: manual
   environment:
@@ -92,20 +92,20 @@ services:
     <<: *node
     build:
       context: ../worker
-      args: [JARNETES_BASE, JARNETES_WORKER_PROGRAMS]
+      args: [JARNETES_BASE, JARNETES_IMAGE, JARNETES_WORKER_PROGRAMS]
       network: ${JARNETES_BUILD_NETWORK:-}
     container_name: node-0
     hostname: node-0
     volumes:
       - node-0:/var
 
-  # Builds the image if there is none, and says what to type when the lab is ready. It also serves
+  # Provides the image if there is none, and says what to type when the lab is ready. It also serves
   # the console.
   guide:
     <<: *jarnetes
     build:
       context: ../..
-      args: [JARNETES_BASE]
+      args: [JARNETES_BASE, JARNETES_IMAGE]
       network: ${JARNETES_BUILD_NETWORK:-}
     depends_on:
       node-0: {condition: service_healthy}

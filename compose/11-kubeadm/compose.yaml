@@ -1,7 +1,7 @@
 # Two machines with containerd, a kubelet and kubeadm, and no cluster yet. To reach it, use
 # the tools' shell.
 x-jarnetes: &jarnetes
-  image: jarnetes
+  image: ${JARNETES_IMAGE:-jarnetes}
   pull_policy: never
   # SELinux would deny the mounted folders and the socket.
   security_opt: [label=disable]
@@ -11,7 +11,7 @@ x-jarnetes: &jarnetes
 
 # A node starts containers itself, so it has nearly all rights of the host's root.
 x-node: &node
-  image: jarnetes-worker
+  image: ${JARNETES_IMAGE:-jarnetes}-worker
   pull_policy: never
   command: manual
   environment:
@@ -33,7 +33,7 @@ services:
     <<: *node
     build:
       context: ../worker
-      args: [JARNETES_BASE, JARNETES_WORKER_PROGRAMS]
+      args: [JARNETES_BASE, JARNETES_IMAGE, JARNETES_WORKER_PROGRAMS]
       network: ${JARNETES_BUILD_NETWORK:-}
     container_name: master
     hostname: master
@@ -47,13 +47,13 @@ services:
     volumes:
       - node-1:/var
 
-  # Builds the image if there is none, and says what to type when the lab is ready. It also serves
+  # Provides the image if there is none, and says what to type when the lab is ready. It also serves
   # the console.
   guide:
     <<: *jarnetes
     build:
       context: ../..
-      args: [JARNETES_BASE]
+      args: [JARNETES_BASE, JARNETES_IMAGE]
       network: ${JARNETES_BUILD_NETWORK:-}
     depends_on:
       master: {condition: service_healthy}
@@ -84,6 +84,7 @@ services:
     logging: {driver: none}
     environment:
       FORWARD: 6443=master:6443
+      JARNETES_IMAGE: ${JARNETES_IMAGE:-}
     volumes:
       - .:/lab
       - ${DOCKER_SOCKET:-/var/run/docker.sock}:/run/docker.sock

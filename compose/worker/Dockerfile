@@ -3,8 +3,13 @@
 ARG JARNETES_BASE=debian:trixie-slim
 # An image that has upstream's programs in /usr/bin, for machines that can't download them.
 ARG JARNETES_WORKER_PROGRAMS=released
+# A prebuilt image of Jarnetes. The last stage takes its worker image instead of building one.
+ARG JARNETES_IMAGE
 
 FROM ${JARNETES_BASE} AS system
+# BuildKit skips this stage for a prebuilt image. The classic builder would go on to build everything.
+ARG JARNETES_IMAGE
+RUN [ -z "$JARNETES_IMAGE" ] || { echo "Run 'docker pull $JARNETES_IMAGE-worker', and start the lab without --build." >&2; exit 1; }
 RUN apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
       busybox-static ca-certificates catatonit containerd containernetworking-plugins curl \
@@ -34,7 +39,7 @@ COPY --from=programs /usr/bin/coredns /usr/bin/
 COPY --from=sources /src/make-images /src/
 RUN /src/make-images /images.tar
 
-FROM system
+FROM system AS built-worker
 COPY --from=programs /usr/bin/kubeadm /usr/bin/kubectl /usr/bin/kubelet /usr/bin/kube-proxy /usr/bin/crictl* \
     /usr/local/bin/
 COPY --from=images /images.tar /opt/worker/
@@ -52,3 +57,5 @@ ENV container=docker CONTAINERD_NAMESPACE=k8s.io OFFLINE=false POD_PROXY=true \
 HEALTHCHECK --interval=3s --timeout=60s --start-period=10m --retries=20 CMD ["worker", "health"]
 ENTRYPOINT ["catatonit", "--", "worker"]
 CMD ["join"]
+
+FROM ${JARNETES_IMAGE:-built}-worker

@@ -4,7 +4,7 @@ networks:
     name: etcd
 
 x-jarnetes: &jarnetes
-  image: jarnetes
+  image: ${JARNETES_IMAGE:-jarnetes}
   pull_policy: never
   # SELinux would deny the mounted folders and the socket.
   security_opt: [label=disable]
@@ -38,13 +38,13 @@ services:
     ports:
       - ${LAB_ADDRESS:-127.0.0.1}:${ETCD_0_PORT:-2379}:2379
 
-  # Builds the image if there is none, and says what to type when the lab is ready. It also serves
+  # Provides the image if there is none, and says what to type when the lab is ready. It also serves
   # the console.
   guide:
     <<: *jarnetes
     build:
       context: ../../..
-      args: [JARNETES_BASE]
+      args: [JARNETES_BASE, JARNETES_IMAGE]
       network: ${JARNETES_BUILD_NETWORK:-}
     entrypoint: [/opt/lab/guide, "etcd-1:2379"]
     labels: [io.jarnetes.console]

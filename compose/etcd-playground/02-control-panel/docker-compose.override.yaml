@@ -1,7 +1,7 @@
 # What this lab has beyond the workshop's file. Compose reads both. They are apart because
 # 08-upstream-etcd/control-plane.yaml extends the other one, and must not inherit these services.
 x-jarnetes: &jarnetes
-  image: jarnetes
+  image: ${JARNETES_IMAGE:-jarnetes}
   pull_policy: never
   logging:
     driver: json-file
@@ -21,7 +21,7 @@ services:
   # Creates the certificates and keys that are missing, and gives each component's folder what it
   # needs. A start leaves files that you have changed there alone; generate.sh replaces them.
   certs:
-    image: jarnetes
+    image: ${JARNETES_IMAGE:-jarnetes}
     security_opt: [label=disable]
     pull_policy: never
     network_mode: none
@@ -45,13 +45,13 @@ services:
       - .:/lab
       - ../../02-control-plane/kube-scheduler.yaml:/kube-scheduler.yaml:ro
 
-  # Builds the image if there is none, and says what to type when the lab is ready.
+  # Provides the image if there is none, and says what to type when the lab is ready.
   guide:
     <<: *jarnetes
     security_opt: [label=disable]
     build:
       context: ../../..
-      args: [JARNETES_BASE]
+      args: [JARNETES_BASE, JARNETES_IMAGE]
       network: ${JARNETES_BUILD_NETWORK:-}
     entrypoint:
       - /opt/lab/guide
@@ -80,5 +80,5 @@ services:
       KUBECONFIG: /certs/admin.kubeconfig
     volumes:
       - .:/lab
-      - ./certs:/certs:ro
+      - ./certs:/certs
       - ${DOCKER_SOCKET:-/var/run/docker.sock}:/run/docker.sock

@@ -8,7 +8,7 @@ networks:
     external: true
 
 x-jarnetes: &jarnetes
-  image: jarnetes
+  image: ${JARNETES_IMAGE:-jarnetes}
   pull_policy: never
   # SELinux would deny the mounted folders and the socket.
   security_opt: [label=disable]
@@ -76,10 +76,10 @@ services:
   kubectl:
     <<: *jarnetes
     container_name: kubectl
-    entrypoint: sleep
-    command: ["86400"]
+    # The link keeps kubectl's lock file out of the shared folder, as in the tools shell.
+    entrypoint: [sh, -c, "ln -sf /.kube/config $$KUBECONFIG && exec sleep 86400"]
     environment:
-      KUBECONFIG: /.kube/config
+      KUBECONFIG: /tmp/kubeconfig
     # As process 1, sleep ignores the usual signal.
     stop_signal: SIGKILL
     volumes:

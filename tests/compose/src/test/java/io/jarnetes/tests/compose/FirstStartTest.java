@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.tests.support.labs.Student;
 import io.jarnetes.tests.support.labs.WorkshopPorts;
 import java.io.IOException;
@@ -178,6 +179,44 @@ class FirstStartTest {
         in(lab, "member restore etcd0/snapshot.db 0");
         assertThat(in(lab, get)).contains("Hello World");
         in(lab, "git checkout etcd0");
+    }
+
+    @Test
+    void aPrebuiltImageIsNeverCompiled() {
+        String image = "127.0.0.1:%d/us/jarnetes:1".formatted(TestPorts.take(1).getFirst());
+        String with = "export JARNETES_IMAGE=" + image + " && ";
+        String lab = "compose/00-etcd";
+        assertThat(in(lab, with + "! docker compose create"))
+                .contains(image, "connection refused")
+                .doesNotContain("apt-get");
+        assertThat(in("compose/11-kubeadm", with + "! docker compose build master"))
+                .contains(image + "-worker", "connection refused")
+                .doesNotContain("apt-get");
+        student.ok("docker tag jarnetes " + image);
+        try {
+            assertThat(in(lab, with + "docker compose create --build")).doesNotContain("apt-get");
+            assertThat(in(lab, "docker compose ps --all --format '{{.Image}}'").lines())
+                    .containsOnly(image);
+        } finally {
+            student.ok("docker rmi --force --no-prune " + image);
+        }
+    }
+
+    /** Like Docker Desktop's shared folders, a folder without write permission refuses the lock. */
+    @Test
+    void kubectlLocksItsKubeconfigOutsideTheSharedFolder() {
+        String lab = "compose/10-hard-way";
+        String set = "kubectl config set-context --current --namespace=";
+        String read = " && grep namespace: certs/admin.kubeconfig";
+        in(lab, "docker compose run --rm -T certs && chmod u-w certs");
+        try {
+            assertThat(in(lab, TOOLS + set + "first" + read)).contains("namespace: first");
+            String typed = "export KUBECONFIG=$PWD/certs/admin.kubeconfig\n" + set + "second";
+            assertThat(in(lab, "echo '" + typed + "' | " + TOOLS + "bash -i" + read))
+                    .contains("namespace: second");
+        } finally {
+            in(lab, "chmod u+w certs");
+        }
     }
 
     static Stream<Named<Runnable>> otherLabs() {

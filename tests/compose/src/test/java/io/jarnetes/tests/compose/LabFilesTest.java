@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +87,66 @@ class LabFilesTest {
             });
         }
         assertThat(bounded).contains("etcd-1", "kube-scheduler", "grafana", "jarnetes");
+    }
+
+    /** The services of all labs, by file and name. */
+    private static Map<String, JsonNode> services() throws IOException, YamlException {
+        List<Path> files = composeFiles();
+        files.add(TOP.resolve("compose.yaml"));
+        Map<String, JsonNode> services = new TreeMap<>();
+        for (Path file : files) {
+            Yaml.read(Files.readAllBytes(file))
+                    .tree()
+                    .path("services")
+                    .forEachEntry((name, service) -> services.put(file + " " + name, service));
+        }
+        assertThat(services).hasSizeGreaterThan(50);
+        return services;
+    }
+
+    @Test
+    void oneVariableChoosesAllOurImages() throws IOException, YamlException {
+        services()
+                .forEach((name, service) -> {
+                    if (service.path("image").toString().contains("jarnetes")) {
+                        assertThat(service.path("image").asString())
+                                .as(name)
+                                .isIn(
+                                        "${JARNETES_IMAGE:-jarnetes}",
+                                        "${JARNETES_IMAGE:-jarnetes}-worker");
+                        assertThat(service.path("pull_policy").asString())
+                                .as(name)
+                                .isEqualTo("never");
+                    }
+                    if (service.has("build")) {
+                        assertThat(service.at("/build/args").toString())
+                                .as(name)
+                                .contains("JARNETES_IMAGE");
+                    }
+                });
+    }
+
+    @Test
+    void kubectlMayChangeItsKubeconfig() throws IOException, YamlException {
+        services()
+                .forEach((name, service) -> {
+                    if (service.path("environment").has("KUBECONFIG")) {
+                        assertThat(service.path("volumes").toString())
+                                .as(name)
+                                .doesNotContain(":ro");
+                    }
+                });
+    }
+
+    /** Prometheus drops a job whose certificates are missing at its start. */
+    @Test
+    void prometheusWaitsForItsCertificates() throws IOException, YamlException {
+        Path file = LABS.resolve("07-monitoring/compose.yaml");
+        JsonNode services = Yaml.read(Files.readAllBytes(file)).tree().path("services");
+        assertThat(services.at("/prometheus/depends_on/certs/condition").asString())
+                .isEqualTo("service_completed_successfully");
+        assertThat(services.at("/prometheus/volumes").toString())
+                .contains(services.at("/certs/volumes/0").asString() + ":ro");
     }
 
     /** An interactive zsh takes {@code #} and the words after it for arguments. */
