@@ -1,6 +1,6 @@
 package io.jarnetes.launcher;
 
-import io.jarnetes.launcher.cluster.ExtraArgs;
+import io.jarnetes.launcher.directory.ExtraArgs;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

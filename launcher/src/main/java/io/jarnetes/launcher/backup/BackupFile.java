@@ -1,10 +1,10 @@
 package io.jarnetes.launcher.backup;
 
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.ctl.reader.SnapshotReader;
 import io.jarnetes.etcd.storage.disk.CorruptFileException;
 import io.jarnetes.etcd.storage.disk.DiskException;
 import io.jarnetes.etcd.storage.disk.FileLockedException;
-import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.text.Digests;
 import java.io.EOFException;

@@ -1,7 +1,7 @@
 package io.jarnetes.launcher.backup;
 
 import io.jarnetes.base.Invocation;
-import io.jarnetes.launcher.text.Terminal;
+import io.jarnetes.base.output.Terminal;
 import io.jarnetes.launcher.text.UserException;
 import java.time.Duration;
 

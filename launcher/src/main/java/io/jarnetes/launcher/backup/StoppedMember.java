@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.backup;
 
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.ctl.reader.SnapshotReader;
 import io.jarnetes.etcd.server.apply.LogReplay;
 import io.jarnetes.etcd.storage.backend.Backend;
@@ -7,7 +8,6 @@ import io.jarnetes.etcd.storage.disk.CorruptFileException;
 import io.jarnetes.etcd.storage.disk.DiskException;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.nio.file.Files;

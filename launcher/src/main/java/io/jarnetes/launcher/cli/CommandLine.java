@@ -1,7 +1,7 @@
 package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.Program;
-import io.jarnetes.launcher.text.Suggestion;
+import io.jarnetes.base.output.Suggestion;
 import io.jarnetes.launcher.text.UserException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
-import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;

@@ -1,10 +1,10 @@
 package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.Invocation;
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.install.Installation;
 import io.jarnetes.launcher.install.Scripts;
-import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
 import io.jarnetes.os.UserShell;

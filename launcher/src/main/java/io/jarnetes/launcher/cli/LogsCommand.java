@@ -2,10 +2,10 @@ package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
+import io.jarnetes.base.output.Suggestion;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.LogFile;
 import io.jarnetes.launcher.directory.Logs;
-import io.jarnetes.launcher.text.Suggestion;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -19,7 +19,6 @@ import io.jarnetes.launcher.backup.TemporaryFolder;
 import io.jarnetes.launcher.open.BackupKeys;
 import io.jarnetes.launcher.open.CopiedKeys;
 import io.jarnetes.launcher.open.LocalApi;
-import io.jarnetes.launcher.registry.RegistrySource;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;

@@ -2,10 +2,10 @@ package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
+import io.jarnetes.base.output.Columns;
+import io.jarnetes.base.output.Suggestion;
+import io.jarnetes.base.output.Terminal;
 import io.jarnetes.launcher.network.Hosts;
-import io.jarnetes.launcher.text.Columns;
-import io.jarnetes.launcher.text.Suggestion;
-import io.jarnetes.launcher.text.Terminal;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.Algorithm;
 import io.jarnetes.pki.Names;

@@ -2,15 +2,15 @@ package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
+import io.jarnetes.base.output.Columns;
 import io.jarnetes.etcd.ctl.text.Humanize;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.snapshot.ClusterSnapshots;
 import io.jarnetes.launcher.snapshot.Settings;
 import io.jarnetes.launcher.snapshot.SnapshotFile;
-import io.jarnetes.launcher.snapshot.Swap;
-import io.jarnetes.launcher.text.Columns;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
 import java.io.IOException;

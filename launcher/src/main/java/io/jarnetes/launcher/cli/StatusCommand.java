@@ -2,6 +2,7 @@ package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
+import io.jarnetes.base.output.Terminal;
 import io.jarnetes.launcher.cluster.ComponentHealth;
 import io.jarnetes.launcher.cluster.HealthCheck;
 import io.jarnetes.launcher.cluster.StatusTable;
@@ -12,7 +13,6 @@ import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.StatusFile;
 import io.jarnetes.launcher.snapshot.OneCluster;
 import io.jarnetes.launcher.text.CommandName;
-import io.jarnetes.launcher.text.Terminal;
 import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Path;
 import java.time.Instant;

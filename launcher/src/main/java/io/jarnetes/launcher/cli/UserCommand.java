@@ -1,8 +1,8 @@
 package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.Invocation;
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.ctl.etcdctl.session.ChildExit;
-import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.os.Platform;
 import java.io.IOException;
 import java.nio.file.Path;

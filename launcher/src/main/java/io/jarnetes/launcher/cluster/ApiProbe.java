@@ -1,8 +1,8 @@
 package io.jarnetes.launcher.cluster;
 
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
-import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.pki.PkiDirectory;

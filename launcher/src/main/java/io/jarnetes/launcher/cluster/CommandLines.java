@@ -3,6 +3,7 @@ package io.jarnetes.launcher.cluster;
 import io.jarnetes.apiserver.server.admission.MissingAddons;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.directory.ExtraArgs;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.WorkerFiles;

@@ -2,6 +2,7 @@ package io.jarnetes.launcher.cluster;
 
 import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.directory.ExtraArgs;
 import io.jarnetes.launcher.text.UserException;
 import java.util.List;
 

@@ -2,11 +2,11 @@ package io.jarnetes.launcher.cluster;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Load;
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.network.Hosts;
-import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.net.client.WholeResponse;

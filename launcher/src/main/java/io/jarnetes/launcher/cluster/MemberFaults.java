@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.cluster;
 
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.base.probe.MemberAction;
 import io.jarnetes.base.probe.MemberState;
 import io.jarnetes.base.probe.Probe;
@@ -9,7 +10,6 @@ import io.jarnetes.etcd.server.probe.MemberProbe;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.cli.OwnFlags;
 import io.jarnetes.launcher.directory.FaultFile;
-import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.jarnetes.launcher.cluster;
 
+import io.jarnetes.base.output.Columns;
 import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.text.Columns;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.jarnetes.launcher.cluster;
 
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
-import io.jarnetes.launcher.text.Sentence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;

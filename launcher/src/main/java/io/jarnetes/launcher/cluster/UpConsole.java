@@ -2,6 +2,7 @@ package io.jarnetes.launcher.cluster;
 
 import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.base.probe.Probe;
 import io.jarnetes.console.Console;
 import io.jarnetes.console.ConsoleConfig;
@@ -12,9 +13,7 @@ import io.jarnetes.launcher.cli.OwnFlags;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Logs;
 import io.jarnetes.launcher.directory.PrivateFile;
-import io.jarnetes.launcher.registry.UpFeatures;
 import io.jarnetes.launcher.text.CommandName;
-import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.text.Shell;

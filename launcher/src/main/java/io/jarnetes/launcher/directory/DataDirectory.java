@@ -1,9 +1,8 @@
 package io.jarnetes.launcher.directory;
 
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.ComponentRules;
-import io.jarnetes.launcher.snapshot.Swap;
-import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.workers.WorkerRules;

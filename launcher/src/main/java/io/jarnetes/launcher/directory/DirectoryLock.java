@@ -1,6 +1,6 @@
 package io.jarnetes.launcher.directory;
 
-import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import java.io.IOException;

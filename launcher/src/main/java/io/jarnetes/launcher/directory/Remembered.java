@@ -1,10 +1,9 @@
 package io.jarnetes.launcher.directory;
 
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.WorkerOptions;
-import io.jarnetes.launcher.cluster.ExtraArgs;
-import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.jarnetes.launcher.directory;
 
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
 import java.io.IOException;

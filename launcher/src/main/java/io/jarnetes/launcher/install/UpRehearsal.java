@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.install;
 
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
@@ -10,7 +11,6 @@ import io.jarnetes.launcher.Launcher;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.reset.Snapshots;
-import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.pki.PkiDirectory;
 import java.io.IOException;

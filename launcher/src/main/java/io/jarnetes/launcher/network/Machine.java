@@ -1,7 +1,7 @@
 package io.jarnetes.launcher.network;
 
 import io.jarnetes.base.GoPlatform;
-import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import io.netty.util.NetUtil;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues.Content;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues.Encoding;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.base.output.Suggestion;
 import io.jarnetes.console.values.KeyText;
 import io.jarnetes.console.values.ObjectChanges;
 import io.jarnetes.console.values.RegistryNames;
@@ -12,7 +13,6 @@ import io.jarnetes.console.values.Value;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.launcher.backup.Revisions;
-import io.jarnetes.launcher.text.Suggestion;
 import io.jarnetes.launcher.text.UserException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,7 +45,7 @@ public final class Registry {
     private long newest;
     private long oldest;
 
-    Registry(StoreReader store, StoredValues values, String prefix) {
+    public Registry(StoreReader store, StoredValues values, String prefix) {
         this.store = store;
         this.values = values;
         this.names = new RegistryNames(prefix, this::definitions);
@@ -183,7 +183,7 @@ public final class Registry {
         unreadable.add(key);
     }
 
-    List<String> warnings() {
+    public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         if (!unreadable.isEmpty()) {
             warnings.add(

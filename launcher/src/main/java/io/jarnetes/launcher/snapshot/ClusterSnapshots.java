@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.snapshot;
 
 import io.jarnetes.base.Invocation;
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.backup.Backup;
@@ -15,7 +16,7 @@ import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,11 +2,11 @@ package io.jarnetes.launcher.snapshot;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
 import io.jarnetes.text.Digests;

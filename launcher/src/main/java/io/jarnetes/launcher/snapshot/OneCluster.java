@@ -3,6 +3,7 @@ package io.jarnetes.launcher.snapshot;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.launcher.cli.OwnFlags;
 import io.jarnetes.launcher.directory.MemberData;
+import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ public final class OneCluster {
         this.names = names(peerUrls.size());
     }
 
-    static List<String> names(int members) {
+    public static List<String> names(int members) {
         return IntStream.rangeClosed(1, members).mapToObj(member -> "etcd-" + member).toList();
     }
 

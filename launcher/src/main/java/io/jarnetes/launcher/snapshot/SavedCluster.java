@@ -2,13 +2,14 @@ package io.jarnetes.launcher.snapshot;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.base.Invocation;
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.backup.Backup;
 import io.jarnetes.launcher.backup.Steps;
 import io.jarnetes.launcher.cluster.CommandLines;
-import io.jarnetes.launcher.cluster.ExtraArgs;
+import io.jarnetes.launcher.directory.ExtraArgs;
 import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.io.InputStream;

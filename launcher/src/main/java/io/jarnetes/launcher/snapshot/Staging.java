@@ -1,12 +1,13 @@
 package io.jarnetes.launcher.snapshot;
 
 import io.jarnetes.base.Invocation;
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.ctl.etcdutl.EtcdutlProgram;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.MemberData;
-import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
 import java.io.IOException;
@@ -40,7 +41,7 @@ public final class Staging implements AutoCloseable {
         return "restore-" + UUID.randomUUID() + ".part";
     }
 
-    static boolean isFolder(String name) {
+    public static boolean isFolder(String name) {
         return name.matches("restore-[0-9a-f-]{36}\\.part");
     }
 

@@ -3,7 +3,7 @@
  * together, which a restore by hand easily breaks.
  *
  * <p>A restore is built beside the cluster's data, and begins to count with one rename ({@link
- * io.jarnetes.launcher.snapshot.Swap}). Only the holder of the data directory's lock moves data.
+ * io.jarnetes.launcher.directory.Swap}). Only the holder of the data directory's lock moves data.
  */
 @NullMarked
 package io.jarnetes.launcher.snapshot;

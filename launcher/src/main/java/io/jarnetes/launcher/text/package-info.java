@@ -1,7 +1,4 @@
-/**
- * How the commands present text to people: error messages, tables, suggestions, and quoting for
- * shells.
- */
+/** The launcher's errors, and the commands that its messages show, quoted for the user's shell. */
 @NullMarked
 package io.jarnetes.launcher.text;
 

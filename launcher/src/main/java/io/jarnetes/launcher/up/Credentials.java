@@ -1,12 +1,12 @@
 package io.jarnetes.launcher.up;
 
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.WorkerOptions;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.directory.WorkerFiles;
 import io.jarnetes.launcher.network.BindAddress;
 import io.jarnetes.launcher.network.Hosts;
-import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.Algorithm;
 import io.jarnetes.pki.PkiDirectory;

@@ -1,7 +1,7 @@
 package io.jarnetes.launcher.up;
 
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.ControlPlane;
-import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import java.io.BufferedReader;
 import java.io.IOException;

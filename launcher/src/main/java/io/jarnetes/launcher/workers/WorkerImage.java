@@ -1,7 +1,7 @@
 package io.jarnetes.launcher.workers;
 
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.Progress;
-import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.io.InputStream;

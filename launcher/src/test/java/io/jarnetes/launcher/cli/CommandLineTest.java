@@ -3,9 +3,9 @@ package io.jarnetes.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.base.output.Suggestion;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.text.CommandName;
-import io.jarnetes.launcher.text.Suggestion;
 import io.jarnetes.launcher.text.TextEncoding;
 import java.util.List;
 import java.util.Map;

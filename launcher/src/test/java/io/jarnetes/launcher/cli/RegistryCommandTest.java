@@ -3,7 +3,6 @@ package io.jarnetes.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.launcher.registry.WithEtcd;
 import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Files;
 import java.nio.file.Path;

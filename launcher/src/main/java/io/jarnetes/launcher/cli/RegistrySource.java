@@ -1,19 +1,18 @@
-package io.jarnetes.launcher.registry;
+package io.jarnetes.launcher.cli;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.base.Load;
 import io.jarnetes.base.flags.Flag;
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.console.values.Value;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.etcd.ctl.client.Security;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.backup.Backup;
-import io.jarnetes.launcher.cli.OwnFlags;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.launcher.text.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -214,7 +213,7 @@ public final class RegistrySource {
         return running(dir);
     }
 
-    Source running(Path dir) {
+    public Source running(Path dir) {
         Remembered remembered = Remembered.read(dir);
         UpOptions options = remembered.lastStart();
         CommandLines lines = CommandLines.ofLastStart(dir, remembered);

@@ -1,9 +1,11 @@
-package io.jarnetes.launcher.registry;
+package io.jarnetes.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.etcd.ctl.reader.SnapshotReader;
+import io.jarnetes.launcher.registry.Export;
+import io.jarnetes.launcher.registry.Registry;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

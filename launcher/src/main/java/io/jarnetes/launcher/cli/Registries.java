@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.registry;
+package io.jarnetes.launcher.cli;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.base.Invocation;
@@ -8,6 +8,7 @@ import io.jarnetes.etcd.ctl.reader.ReadException;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.launcher.backup.Backup;
 import io.jarnetes.launcher.backup.KeyPrefix;
+import io.jarnetes.launcher.registry.Registry;
 import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.text;
+package io.jarnetes.base.output;
 
 import java.util.List;
 

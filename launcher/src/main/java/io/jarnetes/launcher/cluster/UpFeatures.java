@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.registry;
+package io.jarnetes.launcher.cluster;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.base.probe.Probe;
@@ -8,6 +8,7 @@ import io.jarnetes.console.Source;
 import io.jarnetes.console.StoreViews;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.launcher.cli.OwnFlags;
+import io.jarnetes.launcher.cli.RegistrySource;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.registry;
+package io.jarnetes.launcher.cli;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;

@@ -1,9 +1,10 @@
-package io.jarnetes.launcher.snapshot;
+package io.jarnetes.launcher.directory;
 
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.disk.DiskException;
-import io.jarnetes.launcher.directory.DataDirectory;
-import io.jarnetes.launcher.text.Sentence;
+import io.jarnetes.launcher.snapshot.EncryptionKeys;
+import io.jarnetes.launcher.snapshot.Staging;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,8 +21,8 @@ import java.util.List;
  */
 public final class Swap {
 
-    static final String NEW = "new";
-    static final String OLD = "before-revision-";
+    public static final String NEW = "new";
+    public static final String OLD = "before-revision-";
 
     /** How many restores keep the data that they have replaced. */
     public static final int KEPT = 2;
@@ -59,7 +60,7 @@ public final class Swap {
         finish();
     }
 
-    boolean isPending() {
+    public boolean isPending() {
         return disk.exists(pending);
     }
 
@@ -126,7 +127,7 @@ public final class Swap {
     }
 
     /** The revision at which the restore began that has filled this folder. */
-    static long revision(Path replaced) {
+    public static long revision(Path replaced) {
         return Long.parseLong(String.valueOf(replaced.getFileName()).substring(OLD.length()));
     }
 }

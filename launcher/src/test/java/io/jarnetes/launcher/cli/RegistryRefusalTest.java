@@ -1,9 +1,8 @@
-package io.jarnetes.launcher.registry;
+package io.jarnetes.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.launcher.Commands;
-import io.jarnetes.launcher.cli.RegistryCommand;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.tests.support.TestPorts;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.cluster;
+package io.jarnetes.launcher.directory;
 
 import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.text.UserException;
@@ -40,7 +40,7 @@ public final class ExtraArgs {
         return new Arg(parts.group(1), "+".equals(parts.group(2)), value == null ? "true" : value);
     }
 
-    boolean has(String name) {
+    public boolean has(String name) {
         return args.stream().anyMatch(arg -> arg.name().equals(name));
     }
 
@@ -53,7 +53,7 @@ public final class ExtraArgs {
     }
 
     /** Fails with {@code why} if the name of a flag matches a regular expression. */
-    void refuse(String names, String why) {
+    public void refuse(String names, String why) {
         for (Arg arg : args) {
             if (arg.name().matches(names)) {
                 throw new UserException("--%s-arg %s: %s".formatted(program, arg.name(), why));
@@ -62,7 +62,7 @@ public final class ExtraArgs {
     }
 
     /** Our flags, without those that the user's replace, and then the user's. */
-    List<String> over(List<String> ours) {
+    public List<String> over(List<String> ours) {
         List<String> all = new ArrayList<>(ours);
         List<String> added = new ArrayList<>();
         for (Arg arg : args) {

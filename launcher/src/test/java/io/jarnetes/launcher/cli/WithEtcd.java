@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.registry;
+package io.jarnetes.launcher.cli;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,7 +7,6 @@ import io.jarnetes.base.Invocation;
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
 import io.jarnetes.etcd.server.program.EtcdProgram;
 import io.jarnetes.launcher.Commands;
-import io.jarnetes.launcher.cli.RegistryCommand;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.TestPorts;
 import java.io.ByteArrayInputStream;
