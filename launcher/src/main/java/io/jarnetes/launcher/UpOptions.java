@@ -47,11 +47,11 @@ public record UpOptions(
     public static final String LOOPBACK = "127.0.0.1";
     public static final String DATA_DIR = "jarnetes-data";
     public static final int MEMBERS = 3;
-    public static final int NODES = 2;
-    public static final int APISERVER_PORT = 6443;
+    private static final int NODES = 2;
+    private static final int APISERVER_PORT = 6443;
     static final int CONTROLLER_MANAGER_PORT = 10257;
     static final int SCHEDULER_PORT = 10259;
-    public static final String JSON = "application/json";
+    private static final String JSON = "application/json";
 
     /** More members would make every write slower, and nothing safer. */
     public static final int MOST_MEMBERS = 7;
@@ -201,7 +201,7 @@ public record UpOptions(
     }
 
     /** The default ports for etcd's clients, one for each member. */
-    public static List<Integer> clientPorts(int members) {
+    private static List<Integer> clientPorts(int members) {
         return ports(ETCD_CLIENT_PORT, members);
     }
 

@@ -8,6 +8,7 @@ import io.jarnetes.launcher.cli.PkiCommand;
 import io.jarnetes.launcher.cli.UpCommand;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.up.RunningCluster;
 import io.jarnetes.tests.support.OpenSsl;
 import io.jarnetes.tests.support.TestPorts;
 import java.io.ByteArrayOutputStream;
@@ -48,7 +49,7 @@ class RefusalTest {
     /** Fills a data directory as a start does. */
     private static void prepare(UpOptions options) {
         try (DataDirectory directory = DataDirectory.open(options.dataDir())) {
-            ControlPlane.prepare(directory, options);
+            RunningCluster.prepare(directory, options);
         }
     }
 

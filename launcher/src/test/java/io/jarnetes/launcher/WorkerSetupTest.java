@@ -10,6 +10,7 @@ import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.up.RunningCluster;
 import io.jarnetes.pki.JoinFiles;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.pki.Profiles;
@@ -41,7 +42,7 @@ class WorkerSetupTest {
                         0,
                         0,
                         false,
-                        UpOptions.JSON,
+                        "application/json",
                         0)
                 .withWorkers(
                         new WorkerOptions(address, address, List.of("pi=192.0.2.9"), 0, "", false));
@@ -49,7 +50,7 @@ class WorkerSetupTest {
 
     private PkiDirectory prepare(UpOptions options) {
         try (DataDirectory directory = DataDirectory.open(dir)) {
-            return ControlPlane.prepare(directory, options).pki();
+            return RunningCluster.prepare(directory, options).pki();
         }
     }
 

@@ -17,6 +17,7 @@ import io.jarnetes.console.writes.Requests;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.backup.Backup;
+import io.jarnetes.launcher.cluster.EtcdAccess;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
@@ -75,7 +76,7 @@ public final class ConsoleCommand extends OwnCommand {
                                         config));
             }
         } else {
-            RegistrySource.Source found = source.find(invocation.env());
+            EtcdAccess found = source.find(invocation.env());
             found.etcd().checkFiles();
             StoredValues values = found.values();
             ConsoleConfig config = config(invocation);

@@ -2,6 +2,8 @@ package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.launcher.cluster.UpConsole;
+import io.jarnetes.launcher.cluster.UpConsole.Choice;
+import io.jarnetes.launcher.cluster.UpConsole.Mode;
 import io.jarnetes.launcher.text.UserException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -9,17 +11,6 @@ import org.jspecify.annotations.Nullable;
 /** The flags of {@code up} for its console. */
 public final class ConsoleFlags {
     private static final int USUAL_PORT = 7380;
-
-    public enum Mode {
-        ON,
-        READ_ONLY,
-        OFF
-    }
-
-    /**
-     * @param insists whether the user has chosen the port, so that no other will do
-     */
-    public record Choice(Mode mode, int port, boolean insists) {}
 
     private final Flag<String> mode;
     private final Flag<Integer> port;

@@ -16,6 +16,7 @@ import io.jarnetes.launcher.backup.KeyPrefix;
 import io.jarnetes.launcher.backup.Revisions;
 import io.jarnetes.launcher.backup.Steps;
 import io.jarnetes.launcher.backup.TemporaryFolder;
+import io.jarnetes.launcher.cluster.EtcdAccess;
 import io.jarnetes.launcher.open.BackupKeys;
 import io.jarnetes.launcher.open.CopiedKeys;
 import io.jarnetes.launcher.open.LocalApi;
@@ -142,7 +143,7 @@ public final class OpenCommand extends OwnCommand {
         }
 
         int ofCluster() throws IOException, InterruptedException {
-            RegistrySource.Source found = source.find(invocation.env());
+            EtcdAccess found = source.find(invocation.env());
             found.etcd().checkFiles();
             StoredValues values = found.values();
             CopiedKeys copy;

@@ -4,7 +4,7 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.FlagUsage;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.base.output.Suggestion;
-import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.TextEncoding;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.text.flags.FlagException;
@@ -104,19 +104,7 @@ public final class OwnFlags {
 
     /** {@code --data-dir}, the directory of a control plane. */
     public Flag<String> dataDir(String usage) {
-        return flags.string("data-dir", usualDataDir(), usage);
-    }
-
-    /** A lab's tools shell has the variable, because its data directory is mounted elsewhere. */
-    private static String usualDataDir() {
-        return System.getenv().getOrDefault("JARNETES_DATA_DIR", UpOptions.DATA_DIR);
-    }
-
-    /** The words by which a command in the current folder names this data directory. */
-    public static List<String> naming(Path dataDir) {
-        return dataDir.equals(Path.of(usualDataDir()).toAbsolutePath())
-                ? List.of()
-                : List.of("--data-dir", dataDir.toString());
+        return flags.string("data-dir", DataDirectory.usual(), usage);
     }
 
     /** The absolute path of a directory that a flag names. */

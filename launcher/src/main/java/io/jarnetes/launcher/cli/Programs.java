@@ -5,7 +5,7 @@ import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
 import io.jarnetes.etcd.extras.EtcdExtras;
 import io.jarnetes.etcd.extras.EtcdctlV2;
 import io.jarnetes.etcd.server.program.EtcdProgram;
-import io.jarnetes.launcher.workers.WorkerSupport;
+import io.jarnetes.launcher.cluster.WorkerLines;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -30,7 +30,7 @@ public final class Programs {
         commands.put("registry", RegistryCommand::new);
         commands.put("console", ConsoleCommand::new);
         commands.put("pki", PkiCommand::new);
-        commands.put(WorkerSupport.NAME, WorkerSupport::new);
+        commands.put(WorkerLines.SUPPORT, WorkerSupportCommand::new);
         commands.put("launchers", LaunchersCommand::new);
         commands.put("completion", CompletionCommand::new);
         commands.put("version", VersionCommand::new);

@@ -8,6 +8,7 @@ import io.jarnetes.etcd.ctl.reader.ReadException;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.launcher.backup.Backup;
 import io.jarnetes.launcher.backup.KeyPrefix;
+import io.jarnetes.launcher.cluster.EtcdAccess;
 import io.jarnetes.launcher.registry.Registry;
 import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ public final class Registries implements AutoCloseable {
     private final List<Registry> opened = new ArrayList<>();
     private final List<Runnable> closers = new ArrayList<>();
     private @Nullable Registry main;
-    private RegistrySource.@Nullable Source running;
+    private @Nullable EtcdAccess running;
 
     public Registries(
             RegistrySource source,
@@ -44,7 +45,7 @@ public final class Registries implements AutoCloseable {
             source.refuseEtcdFlags();
             main = backup(snapshot.get());
         } else if (main == null) {
-            RegistrySource.Source found = source.find(invocation.env());
+            EtcdAccess found = source.find(invocation.env());
             running = found;
             KeyReader etcd = new KeyReader(found.etcd());
             closers.add(etcd::close);

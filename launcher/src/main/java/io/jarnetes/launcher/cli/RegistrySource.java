@@ -3,18 +3,15 @@ package io.jarnetes.launcher.cli;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.base.Load;
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.console.values.Value;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.etcd.ctl.client.Security;
-import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.backup.Backup;
-import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.cluster.EtcdAccess;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.text.UserException;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,9 +38,6 @@ public final class RegistrySource {
 
     /** How long an etcd elsewhere may take to answer; the same as etcdctl's limit. */
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
-
-    /** The control plane of a data directory is known to run, so it is only slow. */
-    private static final Duration LOCAL_ANSWER_LIMIT = Duration.ofSeconds(30);
 
     private final Flag<String> dataDir;
     private final Flag<List<String>> endpoints;
@@ -93,26 +87,6 @@ public final class RegistrySource {
                 "",
                 "A backup to read instead of a running etcd: a snapshot, also as gzip or zip, or a"
                         + " stopped member's db file or data directory.");
-    }
-
-    /**
-     * The etcd cluster to read.
-     *
-     * @param encryption the file with the encryption keys; null if none is known
-     */
-    public record Source(ClientConfig etcd, @Nullable Path encryption) {
-
-        public StoredValues values() {
-            return decryptedBy(encryption);
-        }
-    }
-
-    private static StoredValues decryptedBy(@Nullable Path keys) {
-        try {
-            return keys == null ? StoredValues.inClear() : StoredValues.decryptedBy(keys);
-        } catch (IOException e) {
-            throw new UserException("--" + ENCRYPTION + ": " + Sentence.of(e), e);
-        }
     }
 
     /** Whether a flag names a cluster. */
@@ -167,7 +141,7 @@ public final class RegistrySource {
         } else if (!dataDir.changed() && !Files.isReadable(keys)) {
             keys = beside(value(authorities, env), env.getOrDefault("KUBECONFIG", ""));
         }
-        return decryptedBy(given(encryption, keys));
+        return EtcdAccess.decryptedBy(given(encryption, keys));
     }
 
     /** The given flags that lead etcdctl to the same etcd, without the password. */
@@ -196,7 +170,7 @@ public final class RegistrySource {
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    public Source find(Map<String, String> env) {
+    public EtcdAccess find(Map<String, String> env) {
         if (timeout.changed() && !timeout.get().isPositive()) {
             throw new UserException("--command-timeout must be longer than 0s");
         }
@@ -210,27 +184,11 @@ public final class RegistrySource {
             throw new UserException(
                     DataDirectory.nothingRuns(dir) + ", or name another etcd with --endpoints");
         }
-        return running(dir);
+        EtcdAccess local = EtcdAccess.of(dir, timeout.get());
+        return new EtcdAccess(local.etcd(), given(encryption, local.encryption()));
     }
 
-    public Source running(Path dir) {
-        Remembered remembered = Remembered.read(dir);
-        UpOptions options = remembered.lastStart();
-        CommandLines lines = CommandLines.ofLastStart(dir, remembered);
-        Path pki = lines.pki();
-        Security security =
-                new Security(
-                        pki.resolve("etcd/healthcheck-client.crt").toString(),
-                        pki.resolve("etcd/healthcheck-client.key").toString(),
-                        pki.resolve("etcd/ca.crt").toString(),
-                        false,
-                        "");
-        return new Source(
-                config(lines.etcdEndpoints(), options.insecureEtcd() ? null : security, null),
-                given(encryption, remembered.encryptionConfig()));
-    }
-
-    private Source elsewhere(List<String> urls, Map<String, String> env) {
+    private EtcdAccess elsewhere(List<String> urls, Map<String, String> env) {
         String trusted = value(authorities, env);
         Security security =
                 new Security(
@@ -242,8 +200,11 @@ public final class RegistrySource {
                                         env.get(VARIABLES + "INSECURE_SKIP_TLS_VERIFY")),
                         "");
         boolean tls = !security.equals(new Security("", "", "", false, ""));
-        return new Source(
-                config(urls.stream().map(String::strip).toList(), tls ? security : null, env),
+        Duration limit = OwnCommand.chosen(timeout, Load.stretch(ANSWER_LIMIT));
+        List<String> stripped = urls.stream().map(String::strip).toList();
+        return new EtcdAccess(
+                new ClientConfig(
+                        stripped, limit, limit, limit, 0, 0, tls ? security : null, login(env)),
                 given(encryption, beside(trusted, env.getOrDefault("KUBECONFIG", ""))));
     }
 
@@ -279,19 +240,6 @@ public final class RegistrySource {
     private static String value(Flag<String> flag, Map<String, String> env) {
         String variable = VARIABLES + flag.name().toUpperCase(Locale.ROOT);
         return flag.changed() ? flag.get() : env.getOrDefault(variable, "");
-    }
-
-    /**
-     * @param env null for the etcd of a data directory, to which etcdctl's variables don't apply
-     */
-    private ClientConfig config(
-            List<String> urls, @Nullable Security security, @Nullable Map<String, String> env) {
-        Duration limit =
-                timeout.changed()
-                        ? timeout.get()
-                        : Load.stretch(env == null ? LOCAL_ANSWER_LIMIT : ANSWER_LIMIT);
-        return new ClientConfig(
-                urls, limit, limit, limit, 0, 0, security, env == null ? null : login(env));
     }
 
     private ClientConfig.@Nullable Login login(Map<String, String> env) {

@@ -5,7 +5,6 @@ import io.jarnetes.base.ServiceManager;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.base.output.Terminal;
-import io.jarnetes.launcher.ControlPlane;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.UpConsole;
 import io.jarnetes.launcher.directory.DataDirectory;
@@ -23,6 +22,7 @@ import io.jarnetes.launcher.up.LabContainer;
 import io.jarnetes.launcher.up.Owner;
 import io.jarnetes.launcher.up.PrintedCommands;
 import io.jarnetes.launcher.up.ReadyText;
+import io.jarnetes.launcher.up.RunningCluster;
 import io.jarnetes.launcher.up.StartLog;
 import io.jarnetes.launcher.workers.DockerWorkers;
 import io.jarnetes.os.Platform;
@@ -50,8 +50,9 @@ public final class UpCommand extends OwnCommand {
             --workers, Pods run in real containers.
             """;
 
+    private static final UpOptions DEFAULTS = UpOptions.usual(Path.of(UpOptions.DATA_DIR));
     private static final List<String> MEDIA_TYPES =
-            List.of(UpOptions.JSON, "application/vnd.kubernetes.protobuf");
+            List.of(DEFAULTS.storageMediaType(), "application/vnd.kubernetes.protobuf");
 
     private final Flag<String> dataDir = flags.dataDir("Directory for all data, keys and logs.");
     private final Flag<Integer> members =
@@ -63,7 +64,7 @@ public final class UpCommand extends OwnCommand {
                     "Number of etcd members; a restart can't change it.");
     private final Flag<Integer> nodes =
             flags.number(
-                    "nodes", UpOptions.NODES, 0, Integer.MAX_VALUE, "Number of simulated nodes.");
+                    "nodes", DEFAULTS.nodes(), 0, Integer.MAX_VALUE, "Number of simulated nodes.");
     private final WorkerFlags workers = new WorkerFlags(flags);
     private final UpComponentFlags components = new UpComponentFlags(flags);
     private final Flag<String> bindAddress =
@@ -79,16 +80,16 @@ public final class UpCommand extends OwnCommand {
                     "Additional DNS names and IP addresses for the certificates of the API server"
                             + " and etcd; those that it listens on are included anyway.");
     private final Flag<Integer> apiserverPort =
-            flags.port("apiserver-port", UpOptions.APISERVER_PORT, "The API server's port.");
+            flags.port("apiserver-port", DEFAULTS.apiserverPort(), "The API server's port.");
     private final Flag<List<String>> clientPorts =
             flags.strings(
                     "etcd-client-ports",
-                    words(UpOptions.clientPorts(UpOptions.MEMBERS)),
+                    words(DEFAULTS.etcdClientPorts()),
                     "Ports for etcd's clients, one for each member.");
     private final Flag<List<String>> peerPorts =
             flags.strings(
                     "etcd-peer-ports",
-                    words(UpOptions.peerPorts(UpOptions.MEMBERS)),
+                    words(DEFAULTS.etcdPeerPorts()),
                     "Ports for connections between etcd's members, one for each member.");
     private final Flag<Boolean> ephemeral =
             flags.bool(
@@ -102,7 +103,7 @@ public final class UpCommand extends OwnCommand {
     private final Flag<String> mediaType =
             flags.string(
                     "storage-media-type",
-                    UpOptions.JSON,
+                    DEFAULTS.storageMediaType(),
                     "How objects are stored in etcd: application/json or"
                             + " application/vnd.kubernetes.protobuf.");
     private final Flag<Boolean> printCommands =
@@ -249,9 +250,10 @@ public final class UpCommand extends OwnCommand {
             @Nullable Owner owner) {
         PrintStream out = invocation.out();
         Platform.current().listenForStop(options.dataDir(), () -> invocation.stop().complete(null));
-        try (ControlPlane cluster =
-                ControlPlane.start(
+        try (RunningCluster cluster =
+                RunningCluster.start(
                         options,
+                        Programs.all(),
                         inLab,
                         saved,
                         console,

@@ -6,6 +6,7 @@ import io.jarnetes.launcher.network.Hosts;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.workers.Addon;
 import io.jarnetes.launcher.workers.Worker;
+import io.jarnetes.launcher.workers.WorkerRules;
 import io.jarnetes.net.dial.DialRules;
 import java.io.IOException;
 import java.net.Inet4Address;
@@ -77,7 +78,7 @@ public final class WorkerFlags {
 
     private WorkerOptions inDocker(int number, List<String> others, WorkerOptions before) {
         if (advertise.changed()) {
-            throw badAddress(
+            throw WorkerRules.badAddress(
                     advertise.get(),
                     "with --workers, the address is that of their network; leave the flag out");
         }
@@ -106,7 +107,7 @@ public final class WorkerFlags {
 
     private static String resolve(String host) {
         if (!Hosts.isName(host) && !Hosts.isAddress(host)) {
-            throw badAddress(host, "neither a DNS name nor an IP address");
+            throw WorkerRules.badAddress(host, "neither a DNS name nor an IP address");
         }
         try {
             return DialRules.lookUp(host, 0).stream()
@@ -114,12 +115,12 @@ public final class WorkerFlags {
                     .filter(WorkerFlags::podsCanReach)
                     .findFirst()
                     .orElseThrow(() ->
-                            badAddress(
+                            WorkerRules.badAddress(
                                     host,
                                     "must be an IPv4 address of this machine that other machines can reach"))
                     .getHostAddress();
         } catch (IOException e) {
-            throw badAddress(host, "no such host");
+            throw WorkerRules.badAddress(host, "no such host");
         }
     }
 
@@ -129,9 +130,5 @@ public final class WorkerFlags {
                 && !address.isAnyLocalAddress()
                 && !address.isLinkLocalAddress()
                 && !address.isMulticastAddress();
-    }
-
-    public static UserException badAddress(String host, String why) {
-        return new UserException("--advertise-address %s: %s".formatted(host, why));
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Our own commands beside {@code up}: their common base is {@link
- * io.jarnetes.launcher.cli.OwnCommand}.
+ * All commands and their flags. {@link Programs} lists them, and our own extend {@link OwnCommand}.
+ * Only entry points import this package.
  */
 @NullMarked
 package io.jarnetes.launcher.cli;

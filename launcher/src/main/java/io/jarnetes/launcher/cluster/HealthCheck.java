@@ -4,7 +4,6 @@ import io.jarnetes.base.Load;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.workers.Worker;
-import io.jarnetes.launcher.workers.WorkerSupport;
 import io.jarnetes.pki.PkiDirectory;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -197,9 +196,9 @@ public final class HealthCheck {
     }
 
     private static ComponentHealth workerSupport(ApiProbe api) {
-        boolean done = api.get(WorkerSupport.LAST_OBJECT).isPresent();
+        boolean done = api.get(WorkerLines.LAST_OBJECT).isPresent();
         return new ComponentHealth(
-                WorkerSupport.NAME, done, done ? OK : "not ready", NONE, version(api), NONE);
+                WorkerLines.SUPPORT, done, done ? OK : "not ready", NONE, version(api), NONE);
     }
 
     private static ComponentHealth worker(ApiProbe api, Worker worker) {

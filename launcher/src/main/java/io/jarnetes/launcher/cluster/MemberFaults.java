@@ -8,7 +8,7 @@ import io.jarnetes.base.probe.ProbeEvent;
 import io.jarnetes.base.probe.Tap;
 import io.jarnetes.etcd.server.probe.MemberProbe;
 import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.cli.OwnFlags;
+import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.FaultFile;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
@@ -81,7 +81,7 @@ public final class MemberFaults implements Probe {
     public String command(MemberAction action, String member) {
         String words = (action.word() + " " + member).strip();
         return "%s member %s %s"
-                .formatted(program, words, ShellSyntax.current().line(OwnFlags.naming(dir)))
+                .formatted(program, words, ShellSyntax.current().line(DataDirectory.naming(dir)))
                 .strip();
     }
 

@@ -4,7 +4,6 @@ import io.jarnetes.kubeclient.StoppedException;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.workers.Worker;
-import io.jarnetes.launcher.workers.WorkerSupport;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +62,7 @@ public final class Readiness {
                 .forEach(node -> open.put(node, new Check("Ready", () -> nodeReady(node))));
         if (options.workers().enabled()) {
             String join = "workers join at " + lines.apiserverUrl(options.workers().host());
-            open.put(WorkerSupport.NAME, new Check(join, () -> exists(WorkerSupport.LAST_OBJECT)));
+            open.put(WorkerLines.SUPPORT, new Check(join, () -> exists(WorkerLines.LAST_OBJECT)));
         }
         for (Worker worker : options.workers().inContainers()) {
             String name = worker.name();

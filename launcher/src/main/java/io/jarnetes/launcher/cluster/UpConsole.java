@@ -1,15 +1,18 @@
 package io.jarnetes.launcher.cluster;
 
+import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.base.probe.Probe;
+import io.jarnetes.console.ClusterViews;
 import io.jarnetes.console.Console;
 import io.jarnetes.console.ConsoleConfig;
+import io.jarnetes.console.Source;
+import io.jarnetes.console.StoreViews;
 import io.jarnetes.console.TokenFile;
+import io.jarnetes.console.http.Feature;
 import io.jarnetes.launcher.Progress;
-import io.jarnetes.launcher.cli.ConsoleFlags;
-import io.jarnetes.launcher.cli.OwnFlags;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Logs;
 import io.jarnetes.launcher.directory.PrivateFile;
@@ -24,6 +27,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -36,13 +40,24 @@ public final class UpConsole {
 
     private static final String ADDRESS_FILE = "console.url";
 
-    private final ConsoleFlags.Choice choice;
+    public enum Mode {
+        ON,
+        READ_ONLY,
+        OFF
+    }
+
+    /**
+     * @param insists whether the user has chosen the port, so that no other will do
+     */
+    public record Choice(Mode mode, int port, boolean insists) {}
+
+    private final Choice choice;
     private final boolean inLab;
     private final String program;
     private final String container;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
-    public UpConsole(ConsoleFlags.Choice choice, boolean inLab, Map<String, String> env) {
+    public UpConsole(Choice choice, boolean inLab, Map<String, String> env) {
         this.choice = choice;
         this.inLab = inLab;
         program = inLab ? "jarnetes" : CommandName.of(env).text();
@@ -60,7 +75,7 @@ public final class UpConsole {
             opened.push(new FaultPort(faults, host(), dir, log));
             // Since the last run, open tabs have sent their login to whoever had the port.
             Files.deleteIfExists(dir.resolve(TOKEN_FILE));
-            if (choice.mode() == ConsoleFlags.Mode.OFF) {
+            if (choice.mode() == Mode.OFF) {
                 return;
             }
             Console started = listen(dir, faults, log);
@@ -102,14 +117,13 @@ public final class UpConsole {
 
     private ConsoleConfig config(int port, String token, Log log) {
         InetSocketAddress address = new InetSocketAddress(host(), port);
-        return new ConsoleConfig(
-                address, token, choice.mode() == ConsoleFlags.Mode.READ_ONLY, program, log);
+        return new ConsoleConfig(address, token, choice.mode() == Mode.READ_ONLY, program, log);
     }
 
     private Console start(Path dir, ConsoleConfig config, Probe probe) throws IOException {
         // In a lab, etcdctl's variables lead to the cluster, and our path would be wrong.
-        List<String> registryFlags = inLab ? List.of() : OwnFlags.naming(dir);
-        return Console.start(config, () -> UpFeatures.of(dir, registryFlags, probe, config));
+        List<String> registryFlags = inLab ? List.of() : DataDirectory.naming(dir);
+        return Console.start(config, () -> views(dir, registryFlags, probe, config));
     }
 
     /**
@@ -140,5 +154,19 @@ public final class UpConsole {
                 progress.notice("the console hasn't closed in order: " + Sentence.of(e));
             }
         }
+    }
+
+    /** The views reach etcd as {@code jarnetes registry} does. */
+    private static List<Feature> views(
+            Path dir, List<String> registryFlags, Probe probe, ConsoleConfig config) {
+        EtcdAccess found = EtcdAccess.of(dir, Duration.ZERO);
+        StoredValues values = found.values();
+        ClusterViews cluster = new ClusterViews(found.etcd(), values, probe, config);
+        return List.of(
+                cluster,
+                new StoreViews(
+                        Source.up(found.etcd(), values, registryFlags),
+                        config,
+                        cluster.requests()));
     }
 }

@@ -4,13 +4,18 @@ import io.jarnetes.apiserver.server.admission.MissingAddons;
 import io.jarnetes.launcher.WorkerOptions;
 import io.jarnetes.launcher.directory.WorkerFiles;
 import io.jarnetes.launcher.workers.Worker;
-import io.jarnetes.launcher.workers.WorkerSupport;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /** What real workers add to the {@link CommandLines}. */
-record WorkerLines(WorkerOptions workers, WorkerFiles files, Path pki) {
+public record WorkerLines(WorkerOptions workers, WorkerFiles files, Path pki) {
+
+    public static final String SUPPORT = "worker-support";
+
+    /** The last object that worker-support creates in a new cluster. */
+    public static final String LAST_OBJECT =
+            "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/storage-provisioner";
 
     List<String> apiserver() {
         return List.of(
@@ -50,8 +55,8 @@ record WorkerLines(WorkerOptions workers, WorkerFiles files, Path pki) {
     CommandLines.Line support() {
         List<String> known = workers.all().stream().map(Worker::text).toList();
         return new CommandLines.Line(
-                WorkerSupport.NAME,
-                WorkerSupport.NAME,
+                SUPPORT,
+                SUPPORT,
                 List.of(
                         "--kubeconfig=" + pki.resolve("admin.kubeconfig"),
                         "--join-dir=" + files.join(),

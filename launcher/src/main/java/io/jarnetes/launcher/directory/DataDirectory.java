@@ -2,10 +2,8 @@ package io.jarnetes.launcher.directory;
 
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.cluster.ComponentRules;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.launcher.workers.WorkerRules;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -126,8 +124,6 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Fails if the options contradict what an earlier start has created. */
     public void check(UpOptions options) {
-        ComponentRules.check(options);
-        WorkerRules.check(options, remembered);
         if (fresh) {
             checkSpace(options.members());
             return;
@@ -300,5 +296,17 @@ public final class DataDirectory implements AutoCloseable {
         } catch (IOException e) {
             throw new IllegalStateException("the lock of " + dir + " can't be released", e);
         }
+    }
+
+    /** A lab's tools shell has the variable, because its data directory is mounted elsewhere. */
+    public static String usual() {
+        return System.getenv().getOrDefault("JARNETES_DATA_DIR", UpOptions.DATA_DIR);
+    }
+
+    /** The words by which a command in the current folder names this data directory. */
+    public static List<String> naming(Path dataDir) {
+        return dataDir.equals(Path.of(usual()).toAbsolutePath())
+                ? List.of()
+                : List.of("--data-dir", dataDir.toString());
     }
 }

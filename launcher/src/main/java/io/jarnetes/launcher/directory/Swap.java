@@ -3,25 +3,25 @@ package io.jarnetes.launcher.directory;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.disk.DiskException;
-import io.jarnetes.launcher.snapshot.EncryptionKeys;
-import io.jarnetes.launcher.snapshot.Staging;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.UUID;
 
 /**
  * Puts restored data in the place of a cluster's. The caller holds the data directory, and no
  * member runs.
  *
- * <p>A {@link Staging} folder has the new members and keys in {@code new}, and an empty folder that
- * will take the old members. Renaming it to {@code restore} decides the restore. All further steps
- * can be repeated, and whoever takes the data directory next finishes them.
+ * <p>A staging folder has the new members and keys in {@code new}, and an empty folder that will
+ * take the old members. Renaming it to {@code restore} decides the restore. All further steps can
+ * be repeated, and whoever takes the data directory next finishes them.
  */
 public final class Swap {
 
     public static final String NEW = "new";
+    public static final String KEYS = "encryption-config.yaml";
     public static final String OLD = "before-revision-";
 
     /** How many restores keep the data that they have replaced. */
@@ -44,10 +44,10 @@ public final class Swap {
     }
 
     /**
-     * @param staged the name of a complete {@link Staging} folder
+     * @param staged the name of a complete staging folder
      */
     public void run(String staged) {
-        if (!Staging.isFolder(staged)) {
+        if (!isStaging(staged)) {
             throw new UserException("there is no restored data of that name");
         }
         finish();
@@ -93,7 +93,7 @@ public final class Swap {
     private void exchange(Path old) {
         Path fresh = pending.resolve(NEW);
         for (String name : disk.list(fresh)) {
-            if (name.equals(EncryptionKeys.FILE)) {
+            if (name.equals(KEYS)) {
                 disk.createDirectories(dir.resolve("pki"));
                 move(fresh.resolve(name), dir.resolve("pki"));
                 continue;
@@ -129,5 +129,13 @@ public final class Swap {
     /** The revision at which the restore began that has filled this folder. */
     public static long revision(Path replaced) {
         return Long.parseLong(String.valueOf(replaced.getFileName()).substring(OLD.length()));
+    }
+
+    public static String newStagingName() {
+        return "restore-" + UUID.randomUUID() + ".part";
+    }
+
+    public static boolean isStaging(String name) {
+        return name.matches("restore-[0-9a-f-]{36}\\.part");
     }
 }

@@ -7,6 +7,7 @@ import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
 import io.jarnetes.text.Digests;
@@ -28,7 +29,7 @@ import java.util.Set;
  */
 public final class EncryptionKeys {
 
-    public static final String FILE = "encryption-config.yaml";
+    static final String FILE = Swap.KEYS;
 
     private static final String FORMER = "former-encryption-config-";
 

@@ -1,7 +1,7 @@
 package io.jarnetes.launcher.snapshot;
 
 import io.jarnetes.etcd.storage.membership.Member;
-import io.jarnetes.launcher.cli.OwnFlags;
+import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.text.ShellSyntax;
@@ -54,7 +54,7 @@ public final class OneCluster {
     public static String message(Path dir, String why) {
         String command =
                 "jarnetes snapshot restore FILE "
-                        + ShellSyntax.current().line(OwnFlags.naming(dir));
+                        + ShellSyntax.current().line(DataDirectory.naming(dir));
         return "etcd's members don't form one cluster: %s; `%s` restores all of them together, from a snapshot or from the folder of a stopped member"
                 .formatted(why, command.strip());
     }

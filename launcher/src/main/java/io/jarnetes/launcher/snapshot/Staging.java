@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,19 +29,11 @@ public final class Staging implements AutoCloseable {
 
     private final Path dir;
     private final FileChannel lock;
-    private final String name = newName();
+    private final String name = Swap.newStagingName();
 
     private Staging(Path dir, FileChannel lock) {
         this.dir = dir;
         this.lock = lock;
-    }
-
-    private static String newName() {
-        return "restore-" + UUID.randomUUID() + ".part";
-    }
-
-    public static boolean isFolder(String name) {
-        return name.matches("restore-[0-9a-f-]{36}\\.part");
     }
 
     static Staging begin(Path dir) {
@@ -56,7 +47,7 @@ public final class Staging implements AutoCloseable {
 
     /** Deletes what a killed restore has left. */
     public static void cleanUp(Path dir) {
-        if (Disk.real().list(dir).stream().anyMatch(Staging::isFolder)) {
+        if (Disk.real().list(dir).stream().anyMatch(Swap::isStaging)) {
             lock(dir).ifPresent(Staging::close);
         }
     }
@@ -132,8 +123,8 @@ public final class Staging implements AutoCloseable {
         try {
             for (String folder : Disk.real().list(dir)) {
                 // A running `up` may still be about to take it, and must get all or nothing.
-                Path doomed = dir.resolve(newName());
-                if (isFolder(folder) && Disk.real().tryRename(dir.resolve(folder), doomed)) {
+                Path doomed = dir.resolve(Swap.newStagingName());
+                if (Swap.isStaging(folder) && Disk.real().tryRename(dir.resolve(folder), doomed)) {
                     DataDirectory.delete(doomed);
                 }
             }

@@ -1,7 +1,6 @@
 package io.jarnetes.launcher.up;
 
 import io.jarnetes.base.Invocation;
-import io.jarnetes.launcher.Launcher;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Logs;
 import io.jarnetes.launcher.text.CommandName;
@@ -89,7 +88,7 @@ public final class Detached {
         String path = System.getProperty("java.class.path");
         command.addAll(
                 path.contains(File.pathSeparator)
-                        ? List.of("-cp", path, Launcher.class.getName())
+                        ? List.of("-cp", path, "io.jarnetes.launcher.Launcher")
                         : List.of("-jar", path));
         command.add("up");
         command.addAll(invocation.args());

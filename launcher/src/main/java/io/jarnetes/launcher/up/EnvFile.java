@@ -1,7 +1,6 @@
 package io.jarnetes.launcher.up;
 
 import io.jarnetes.etcd.ctl.etcdctl.session.UpVariables;
-import io.jarnetes.launcher.ControlPlane;
 import io.jarnetes.text.Shell;
 import java.nio.file.Path;
 import java.util.function.Function;
@@ -23,7 +22,7 @@ public final class EnvFile {
 
     private EnvFile() {}
 
-    public static String text(ControlPlane cluster) {
+    public static String text(RunningCluster cluster) {
         if (!cluster.inLab()) {
             return exports(cluster, file -> Shell.quoted(file.toString()));
         }
@@ -35,7 +34,7 @@ public final class EnvFile {
     /**
      * @param word turns a file of the data directory into a word of the shell
      */
-    private static String exports(ControlPlane cluster, Function<Path, String> word) {
+    private static String exports(RunningCluster cluster, Function<Path, String> word) {
         StringBuilder text = new StringBuilder();
         line(text, "KUBECONFIG", word.apply(cluster.pki().kubeconfig("admin")));
         line(text, "ETCDCTL_API", Shell.quoted("3"));

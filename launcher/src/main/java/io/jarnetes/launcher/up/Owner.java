@@ -1,7 +1,6 @@
 package io.jarnetes.launcher.up;
 
 import io.jarnetes.base.output.Sentence;
-import io.jarnetes.launcher.ControlPlane;
 import io.jarnetes.launcher.text.UserException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -24,7 +23,7 @@ public final class Owner {
     private final BufferedReader commands;
     private final PrintStream out;
     private final CompletableFuture<Void> stop;
-    private final CompletableFuture<ControlPlane> cluster = new CompletableFuture<>();
+    private final CompletableFuture<RunningCluster> cluster = new CompletableFuture<>();
     private boolean kept;
 
     /**
@@ -42,7 +41,7 @@ public final class Owner {
     }
 
     /** Starts to carry out the owner's commands. */
-    public void serve(ControlPlane ready) {
+    public void serve(RunningCluster ready) {
         cluster.complete(ready);
     }
 

@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.up;
 
-import io.jarnetes.launcher.cli.OwnFlags;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.ShellSyntax;
@@ -53,7 +52,8 @@ public final class ReadyText {
 
     private static String stopCommand(Path dir, ShellSyntax syntax, CommandName name) {
         return "`%s`"
-                .formatted((name.text() + " stop " + syntax.line(OwnFlags.naming(dir))).strip());
+                .formatted(
+                        (name.text() + " stop " + syntax.line(DataDirectory.naming(dir))).strip());
     }
 
     private static String setVariables(Path dir, ShellSyntax syntax, CommandName name) {

@@ -1,4 +1,9 @@
-/** The steps of {@code up}. */
+/**
+ * The steps of {@code up}. {@link RunningCluster} puts them together.
+ *
+ * <p>Invariants: a component is started with exactly the command line that {@code --print-commands}
+ * prints for it; nothing is written before ports, lock and directory have been checked.
+ */
 @NullMarked
 package io.jarnetes.launcher.up;
 

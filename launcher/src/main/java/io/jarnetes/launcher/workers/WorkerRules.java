@@ -2,7 +2,6 @@ package io.jarnetes.launcher.workers;
 
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.WorkerOptions;
-import io.jarnetes.launcher.cli.WorkerFlags;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.network.BindAddress;
 import io.jarnetes.launcher.text.UserException;
@@ -68,9 +67,13 @@ public final class WorkerRules {
                             .formatted(options.bindAddress()));
         }
         if (workers.containers() == 0 && !BindAddress.of(workers.address()).isUsable()) {
-            throw WorkerFlags.badAddress(
+            throw badAddress(
                     workers.host(),
                     "not an address of this machine; if it is forwarded here, add --bind-address 0.0.0.0");
         }
+    }
+
+    public static UserException badAddress(String host, String why) {
+        return new UserException("--advertise-address %s: %s".formatted(host, why));
     }
 }

@@ -3,13 +3,11 @@ package io.jarnetes.launcher.workers;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.Supervisor;
-import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
-import io.jarnetes.launcher.cli.OwnCommand;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.cluster.WorkerLines;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.node.VolumeProvisioner;
 import io.jarnetes.pki.JoinFiles;
@@ -20,56 +18,27 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * {@code jarnetes worker-support}: the component that does what kubeadm and add-ons do elsewhere.
- */
-public final class WorkerSupport extends OwnCommand {
-
-    public static final String NAME = "worker-support";
-
-    /** The last object that a new cluster gets. */
-    public static final String LAST_OBJECT =
-            "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/storage-provisioner";
-
-    private static final String USAGE =
-            """
-            Usage: jarnetes worker-support --kubeconfig FILE --join-dir DIR [--workers NAME=ADDRESS,...]
-                                           [--addons NAME,...]
-
-            A component of `up` for real workers. It creates the bootstrap token, roles, CoreDNS and
-            add-ons, approves the workers' serving certificates, and provisions volumes.
-            """;
+/** The component that does what kubeadm and add-ons do elsewhere. */
+public final class WorkerSupport {
 
     private static final long PAUSE_NANOS = 250_000_000;
 
-    private final Flag<String> kubeconfig =
-            flags.string("kubeconfig", "", "An administrator's kubeconfig.");
-    private final Flag<String> joinDir =
-            flags.string("join-dir", "", "The folder `join` of the data directory.");
-    private final Flag<List<String>> workers =
-            flags.strings("workers", List.of(), "Workers whose serving certificates are approved.");
-    private final Flag<List<String>> addons =
-            flags.strings("addons", List.of(), "Add-ons to install; the others are removed.");
+    private WorkerSupport() {}
 
-    public WorkerSupport() {
-        super(NAME, USAGE);
-    }
-
-    @Override
-    protected int run(Invocation invocation, List<String> words) throws IOException {
-        flagsOnly(words);
-        if (kubeconfig.get().isEmpty() || joinDir.get().isEmpty()) {
-            throw new UserException("`worker-support` needs --kubeconfig and --join-dir");
-        }
-        List<Worker> known = workers.get().stream().map(Worker::parse).toList();
-        Set<Addon> wanted = Addon.parse(addons.get());
-        JoinFiles join = new JoinFiles(Path.of(joinDir.get()));
+    /** Runs until the invocation is stopped. */
+    public static void run(
+            Path kubeconfig,
+            JoinFiles join,
+            List<Worker> known,
+            Set<Addon> wanted,
+            Invocation invocation)
+            throws IOException {
         Log log = new KlogLog(invocation.err(), false, 0, "workers.go:1");
-        KubeConfig config = KubeConfig.load(Path.of(kubeconfig.get()), log);
+        KubeConfig config = KubeConfig.load(kubeconfig, log);
         CompletableFuture<Void> failed = new CompletableFuture<>();
         Supervisor supervisor = new Supervisor(log, failed::completeExceptionally);
         ServerTime time = invocation.time();
-        try (ApiClient client = ApiClient.connect(config, NAME);
+        try (ApiClient client = ApiClient.connect(config, WorkerLines.SUPPORT);
                 ServingApprover approver =
                         new ServingApprover(client, known, time, log, supervisor);
                 LoadBalancers balancers = new LoadBalancers(client, time, log, supervisor);
@@ -87,7 +56,6 @@ public final class WorkerSupport extends OwnCommand {
             }
             end.join();
         }
-        return 0;
     }
 
     private interface Setup {

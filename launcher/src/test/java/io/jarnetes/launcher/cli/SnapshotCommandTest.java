@@ -71,7 +71,7 @@ class SnapshotCommandTest {
     }
 
     private static Path keys(Path dir) {
-        return dir.resolve("pki").resolve(EncryptionKeys.FILE);
+        return dir.resolve("pki").resolve(Swap.KEYS);
     }
 
     private static String snapshot(Path dir, Object... words) throws Exception {

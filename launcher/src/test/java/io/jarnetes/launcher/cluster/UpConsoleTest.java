@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.launcher.Progress;
-import io.jarnetes.launcher.cli.ConsoleFlags.Choice;
-import io.jarnetes.launcher.cli.ConsoleFlags.Mode;
+import io.jarnetes.launcher.cluster.UpConsole.Choice;
+import io.jarnetes.launcher.cluster.UpConsole.Mode;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.net.client.UrlClient;
 import java.io.IOException;

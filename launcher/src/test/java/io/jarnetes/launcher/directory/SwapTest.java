@@ -3,7 +3,6 @@ package io.jarnetes.launcher.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.etcd.storage.disk.Disk;
-import io.jarnetes.launcher.snapshot.EncryptionKeys;
 import io.jarnetes.launcher.snapshot.OneCluster;
 import io.jarnetes.launcher.snapshot.Staging;
 import java.io.File;
@@ -89,16 +88,14 @@ class SwapTest {
 
     private static Map<String, String> cluster(String state) {
         Map<String, String> files = new TreeMap<>(Map.of("jarnetes.properties", ""));
-        files.put("pki/" + EncryptionKeys.FILE, state);
+        files.put("pki/" + Swap.KEYS, state);
         MEMBERS.forEach(member -> files.put(member + "/db", state));
         return files;
     }
 
     private static void stage(Path folder) throws IOException {
         for (String member : MEMBERS) {
-            write(
-                    folder.resolve(Swap.NEW),
-                    Map.of(member + "/db", "new", EncryptionKeys.FILE, "new"));
+            write(folder.resolve(Swap.NEW), Map.of(member + "/db", "new", Swap.KEYS, "new"));
         }
         Files.createDirectory(folder.resolve(Swap.OLD + 11));
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.launcher.Commands;
-import io.jarnetes.launcher.ControlPlane;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cli.PkiCommand;
 import io.jarnetes.launcher.cli.UpCommand;
@@ -49,12 +48,12 @@ class CredentialsTest {
                         0,
                         0,
                         false,
-                        UpOptions.JSON,
+                        "application/json",
                         0,
                         false,
                         List.of(sans));
         try (DataDirectory directory = DataDirectory.open(dir)) {
-            return ControlPlane.prepare(directory, options).pki();
+            return RunningCluster.prepare(directory, options).pki();
         }
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.launcher.ComponentOptions;
-import io.jarnetes.launcher.ControlPlane;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cli.UpCommand;
 import io.jarnetes.launcher.directory.DataDirectory;
@@ -167,7 +166,7 @@ class PrintedCommandsTest {
                                                 "etcd",
                                                 List.of("max-txn-ops=7", "log-level=warn"))));
         try (DataDirectory directory = DataDirectory.open(options.dataDir())) {
-            ControlPlane running = ControlPlane.prepare(directory, options);
+            RunningCluster running = RunningCluster.prepare(directory, options);
             List<String> lines = printed(options.dataDir());
             assertThat(lines).hasSize(5);
             assertThat(lines.get(0))
