@@ -5,6 +5,7 @@ import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.log.JavaLogs;
 import io.jarnetes.base.output.Sentence;
+import io.jarnetes.launcher.backup.InspectException;
 import io.jarnetes.launcher.cli.CommandLine;
 import io.jarnetes.launcher.cli.Help;
 import io.jarnetes.launcher.install.Installation;
@@ -116,7 +117,7 @@ public final class Launcher {
             Program program = line.find();
             speaker = line.program();
             return program.run(new Invocation(line.args(), named, System.out, System.err, stop));
-        } catch (UserException | PkiException | TlsException e) {
+        } catch (UserException | InspectException | PkiException | TlsException e) {
             System.err.println(speaker + ": " + command.in(String.valueOf(e.getMessage())));
             return 1;
         } catch (Exception e) {

@@ -136,4 +136,19 @@ public final class ObjectChanges {
                 entry.path("subresource"),
                 entry.path("time"));
     }
+
+    /** A Lease with a new holder is news, and so is a node whose condition has changed. */
+    public static boolean isHeartbeat(ObjectNode before, ObjectNode after, List<String> changed) {
+        return switch (Ref.text(after, "/kind")) {
+            case "Lease" -> List.of("spec.renewTime").containsAll(changed);
+            case "Node" ->
+                    changed.equals(List.of("status.conditions"))
+                            && conditions(before).equals(conditions(after));
+            default -> false;
+        };
+    }
+
+    private static List<JsonNode> conditions(ObjectNode node) {
+        return node.at("/status/conditions").findValues("status");
+    }
 }

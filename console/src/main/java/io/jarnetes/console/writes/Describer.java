@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Describes etcd's changes as {@link Write}s. Any thread may call it. */
@@ -63,7 +62,7 @@ public final class Describer {
                 RENEWED.matcher(pair.key()).lookingAt()
                         || (before != null
                                 && after != null
-                                && isHeartbeat(before, after, changed)));
+                                && ObjectChanges.isHeartbeat(before, after, changed)));
     }
 
     private static Author author(
@@ -95,20 +94,5 @@ public final class Describer {
             }
             default -> null;
         };
-    }
-
-    /** A Lease with a new holder is news, and so is a node whose condition has changed. */
-    public static boolean isHeartbeat(ObjectNode before, ObjectNode after, List<String> changed) {
-        return switch (Ref.text(after, "/kind")) {
-            case "Lease" -> List.of("spec.renewTime").containsAll(changed);
-            case "Node" ->
-                    changed.equals(List.of("status.conditions"))
-                            && conditions(before).equals(conditions(after));
-            default -> false;
-        };
-    }
-
-    private static List<JsonNode> conditions(ObjectNode node) {
-        return node.at("/status/conditions").findValues("status");
     }
 }

@@ -9,7 +9,6 @@ import io.jarnetes.etcd.storage.bbolt.Options;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.lease.Lessor;
 import io.jarnetes.etcd.storage.mvcc.Mvcc;
-import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -49,14 +48,15 @@ public final class Backup implements AutoCloseable {
     /**
      * Shows its progress on standard error, and gives up at Ctrl-C.
      *
-     * @throws UserException if the source is missing, cut, damaged, in use or of another kind
+     * @param keys the encryption configuration that belongs to a directory, if it is known
+     * @throws InspectException if the source is missing, cut, damaged, in use or of another kind
      */
-    public static Backup open(Path source, Invocation invocation) {
+    public static Backup open(Path source, @Nullable Path keys, Invocation invocation) {
         TemporaryFolder folder = new TemporaryFolder(invocation.env());
         try (Steps steps = new Steps(invocation)) {
             steps.begin("Reading " + source);
             return Files.isDirectory(source)
-                    ? directory(source, folder, steps)
+                    ? directory(source, keys, folder, steps)
                     : file(source, folder, steps);
         } catch (RuntimeException | Error e) {
             folder.close();
@@ -79,13 +79,14 @@ public final class Backup implements AutoCloseable {
             return new Backup(source, folder, file, null, store.join(), encryption);
         } catch (CompletionException e) {
             throw file.explain(Objects.requireNonNull(e.getCause()));
-        } catch (UserException e) {
+        } catch (InspectException e) {
             store.thenAccept(SnapshotReader::close).exceptionally(_ -> null).join();
             throw e;
         }
     }
 
-    private static Backup directory(Path source, TemporaryFolder folder, Steps steps) {
+    private static Backup directory(
+            Path source, @Nullable Path keys, TemporaryFolder folder, Steps steps) {
         StoppedMember member = StoppedMember.newest(source, db -> unpacked(db, folder, steps));
         return new Backup(
                 source,
@@ -93,7 +94,7 @@ public final class Backup implements AutoCloseable {
                 member.file(),
                 member.log(),
                 index(member.file(), member.log()::applyTo),
-                StoppedMember.encryption(source));
+                keys);
     }
 
     private static BackupFile unpacked(Path source, TemporaryFolder folder, Steps steps) {

@@ -5,7 +5,6 @@ import io.jarnetes.etcd.ctl.reader.SnapshotReader;
 import io.jarnetes.etcd.storage.disk.CorruptFileException;
 import io.jarnetes.etcd.storage.disk.DiskException;
 import io.jarnetes.etcd.storage.disk.FileLockedException;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.text.Digests;
 import java.io.EOFException;
 import java.io.IOException;
@@ -63,7 +62,7 @@ public final class BackupFile {
     /** Also checks everything that doesn't need the whole file to be read. */
     void unpack() {
         if (Files.exists(source) && !Files.isRegularFile(source)) {
-            throw new UserException(source + " is not a regular file");
+            throw new InspectException(source + " is not a regular file");
         }
         try (InputStream in = Files.newInputStream(source)) {
             steps.expect(Files.size(source));
@@ -74,7 +73,7 @@ public final class BackupFile {
                         case GZIP -> unpacker.gzip();
                         case ZIP -> unpacker.zip();
                         case SQLITE, TAR, EMPTY, FOREIGN ->
-                                throw new UserException(source + " " + kind.refusal);
+                                throw new InspectException(source + " " + kind.refusal);
                     };
             bytes = Files.size(database);
             steps.expect(bytes);
@@ -113,43 +112,43 @@ public final class BackupFile {
     }
 
     /** Says what a failure of etcd's storage means for this file. */
-    UserException explain(Throwable failure) {
+    InspectException explain(Throwable failure) {
         return switch (failure) {
-            case UserException e -> e;
+            case InspectException e -> e;
             case FileLockedException _ ->
-                    new UserException(
+                    new InspectException(
                             source
                                     + " is in use by a running etcd; stop that, or read it with"
                                     + " --endpoints");
             case CorruptFileException e when e.found().endsWith("truncated") -> cut();
             case CorruptFileException e when e.found().contains("without etcd's buckets") ->
-                    new UserException(source + " is another program's bbolt file, not etcd's");
+                    new InspectException(source + " is another program's bbolt file, not etcd's");
             case CorruptFileException e -> damaged(e.found());
             case OutOfMemoryError _ ->
-                    new UserException(
+                    new InspectException(
                             source + " has too many keys for this heap; raise it with -Xmx");
-            case DiskException e -> new UserException(String.valueOf(e.getMessage()), e);
+            case DiskException e -> new InspectException(String.valueOf(e.getMessage()), e);
             default -> damaged(Sentence.of(failure));
         };
     }
 
-    private UserException unreadable(IOException failure) {
+    private InspectException unreadable(IOException failure) {
         return switch (failure) {
             case EOFException _ -> cut();
             // A zip's table of contents is at its end.
             case ZipException e when Sentence.of(e).contains("END header not found") -> cut();
             case ZipException e -> damaged(Sentence.of(e));
-            default -> new UserException(Sentence.of(failure), failure);
+            default -> new InspectException(Sentence.of(failure), failure);
         };
     }
 
-    private UserException cut() {
-        return new UserException(
+    private InspectException cut() {
+        return new InspectException(
                 source + " is cut short (truncated): its end is missing; copy or save it again");
     }
 
     /** The cause may quote the file, so it is kept from controlling the terminal. */
-    private UserException damaged(String cause) {
-        return new UserException(source + " is damaged: " + cause.replaceAll("[^ -~]", "?"));
+    private InspectException damaged(String cause) {
+        return new InspectException(source + " is damaged: " + cause.replaceAll("[^ -~]", "?"));
     }
 }

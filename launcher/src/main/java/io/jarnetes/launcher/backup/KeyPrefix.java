@@ -2,7 +2,6 @@ package io.jarnetes.launcher.backup;
 
 import io.jarnetes.console.values.Prefixes;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.text.GoQuote;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,12 +12,12 @@ public final class KeyPrefix {
 
     /**
      * @return without the last slash; {@code /registry} if the store has no keys of Kubernetes
-     * @throws UserException if it has several clusters, and none under a usual prefix
+     * @throws InspectException if it has several clusters, and none under a usual prefix
      */
     public static String find(StoreReader store, long revision) {
         List<String> found = Prefixes.find(store, revision);
         if (found.size() > 1) {
-            throw new UserException(
+            throw new InspectException(
                     "this etcd holds several clusters; choose one with --etcd-prefix: "
                             + found.stream()
                                     .limit(10)

@@ -1,7 +1,6 @@
 package io.jarnetes.launcher.backup;
 
 import io.jarnetes.etcd.ctl.reader.StoreReader;
-import io.jarnetes.launcher.text.UserException;
 
 /** Checks a revision that a user has named. */
 public final class Revisions {
@@ -10,11 +9,12 @@ public final class Revisions {
     /**
      * @param wanted 0 for the newest
      * @return the revision to read at, which is never 0
-     * @throws UserException if the store doesn't have it
+     * @throws InspectException if the store doesn't have it
      */
     public static long require(StoreReader store, long wanted) {
         if (wanted < 0) {
-            throw new UserException("revision " + wanted + " doesn't exist: revisions begin at 1");
+            throw new InspectException(
+                    "revision " + wanted + " doesn't exist: revisions begin at 1");
         }
         // The position may be a second old, and a read is not.
         long newest = Math.max(store.position().revision(), store.keys("\0", 0, _ -> {}));
@@ -23,7 +23,7 @@ public final class Revisions {
         }
         long oldest = Math.max(1, store.compacted(0, newest));
         if (wanted < oldest || wanted > newest) {
-            throw new UserException(
+            throw new InspectException(
                     "revision %d %s; revisions %d to %d can be read"
                             .formatted(
                                     wanted,

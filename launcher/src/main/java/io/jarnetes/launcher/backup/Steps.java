@@ -2,7 +2,6 @@ package io.jarnetes.launcher.backup;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.output.Terminal;
-import io.jarnetes.launcher.text.UserException;
 import java.time.Duration;
 
 /** Reports the progress of work on standard error, once it takes long enough for anyone to wait. */
@@ -46,7 +45,7 @@ public final class Steps implements AutoCloseable {
 
     /**
      * @param what such as "Unpacking backup.gz"
-     * @throws UserException after Ctrl-C
+     * @throws InspectException after Ctrl-C
      */
     public void begin(String what) {
         requireWanted();
@@ -55,7 +54,7 @@ public final class Steps implements AutoCloseable {
     }
 
     /**
-     * @throws UserException after Ctrl-C
+     * @throws InspectException after Ctrl-C
      */
     public void reached(long done, long total) {
         requireWanted();
@@ -64,7 +63,7 @@ public final class Steps implements AutoCloseable {
 
     private void requireWanted() {
         if (invocation.stop().isDone()) {
-            throw new UserException("interrupted");
+            throw new InspectException("interrupted");
         }
     }
 

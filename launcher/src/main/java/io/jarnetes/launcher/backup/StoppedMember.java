@@ -6,9 +6,6 @@ import io.jarnetes.etcd.server.apply.LogReplay;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.disk.CorruptFileException;
 import io.jarnetes.etcd.storage.disk.DiskException;
-import io.jarnetes.launcher.directory.DirectoryLock;
-import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** A member's database, and the committed entries of its WAL that the database lacks. */
 record StoppedMember(BackupFile file, LogReplay log) {
@@ -27,24 +23,13 @@ record StoppedMember(BackupFile file, LogReplay log) {
      * @param opener checks a db file
      */
     static StoppedMember newest(Path dir, Function<Path, BackupFile> opener) {
-        if (DirectoryLock.isHeld(dir)) {
-            throw new UserException(
-                    "%s is in use by a running cluster; read that with --data-dir %s"
-                            .formatted(dir, dir));
-        }
         return members(dir).stream()
                 .map(member -> read(member, opener.apply(database(member))))
                 .max(Comparator.comparingLong(member -> member.log().lastIndex()))
                 .orElseThrow(() ->
-                        new UserException(
+                        new InspectException(
                                 dir
                                         + " is not a data directory of etcd: it has no member/snap/db"));
-    }
-
-    /** The keys of a cluster of {@code up}; null for other directories. */
-    static @Nullable Path encryption(Path dir) {
-        Path keys = Remembered.read(dir).encryptionConfig();
-        return Files.isReadable(keys) ? keys : null;
     }
 
     /** The folders that have {@code snap} and {@code wal}. */
@@ -60,7 +45,7 @@ record StoppedMember(BackupFile file, LogReplay log) {
                             Files.isDirectory(member) && !Files.notExists(database(member)))
                     .toList();
         } catch (IOException e) {
-            throw new UserException(Sentence.of(e), e);
+            throw new InspectException(Sentence.of(e), e);
         }
     }
 
@@ -73,7 +58,7 @@ record StoppedMember(BackupFile file, LogReplay log) {
         try (Backend database = SnapshotReader.database(file.database())) {
             return new StoppedMember(file, LogReplay.read(wal, database));
         } catch (DiskException e) {
-            throw new UserException(
+            throw new InspectException(
                     "the WAL in %s can't be read (%s); name %s to open the database without its last entries"
                             .formatted(
                                     wal,

@@ -1,8 +1,7 @@
 package io.jarnetes.launcher.backup;
 
 import io.jarnetes.base.output.Sentence;
-import io.jarnetes.launcher.directory.DataDirectory;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.os.Folders;
 import io.jarnetes.os.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,19 +23,23 @@ public final class TemporaryFolder implements AutoCloseable {
                         .toAbsolutePath();
     }
 
+    public Path path() throws IOException {
+        Platform.current().createPrivateDirectories(dir);
+        return dir;
+    }
+
     /** Creates an empty file that only its owner can read. */
     public Path newFile(String name) {
         try {
-            Platform.current().createPrivateDirectories(dir);
-            Platform.current().createPrivate(dir.resolve(name));
+            Platform.current().createPrivate(path().resolve(name));
             return dir.resolve(name);
         } catch (IOException e) {
             throw unwritable(e);
         }
     }
 
-    public UserException unwritable(IOException e) {
-        return new UserException(
+    public InspectException unwritable(IOException e) {
+        return new InspectException(
                 "temporary files can't be written to %s (%s); name another folder in TMPDIR"
                         .formatted(dir.getParent(), Sentence.of(e)),
                 e);
@@ -46,10 +49,10 @@ public final class TemporaryFolder implements AutoCloseable {
     public void close() {
         try {
             if (Files.exists(dir)) {
-                DataDirectory.delete(dir);
+                Folders.delete(dir);
             }
         } catch (IOException e) {
-            throw new UserException("a temporary file can't be removed: " + Sentence.of(e), e);
+            throw new InspectException("a temporary file can't be removed: " + Sentence.of(e), e);
         }
     }
 }

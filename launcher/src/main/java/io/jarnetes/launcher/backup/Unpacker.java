@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.backup;
 
-import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -76,7 +75,7 @@ final class Unpacker {
                 requireDatabase(other);
             }
             if (databases.size() > 1) {
-                throw new UserException(
+                throw new InspectException(
                         "%s holds %d databases; unpack it, and name one of them"
                                 .formatted(source, databases.size()));
             }
@@ -95,7 +94,7 @@ final class Unpacker {
 
     private void requireDatabase(FileKind kind) {
         if (kind.refusal != null) {
-            throw new UserException("what " + source + " holds " + kind.refusal);
+            throw new InspectException("what " + source + " holds " + kind.refusal);
         }
     }
 
@@ -137,7 +136,7 @@ final class Unpacker {
 
     private void requireWithin(long bytes, long limit) {
         if (bytes > limit) {
-            throw new UserException(
+            throw new InspectException(
                     "%s unpacks to more than the limit of %s; unpack it yourself, and name the result"
                             .formatted(
                                     source,

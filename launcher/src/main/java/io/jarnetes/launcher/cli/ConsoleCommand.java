@@ -18,6 +18,7 @@ import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.backup.Backup;
 import io.jarnetes.launcher.cluster.EtcdAccess;
+import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
@@ -63,7 +64,7 @@ public final class ConsoleCommand extends OwnCommand {
         flagsOnly(words);
         if (snapshot.changed()) {
             source.refuseEtcdFlags();
-            try (Backup backup = Backup.open(Path.of(snapshot.get()), invocation)) {
+            try (Backup backup = DataDirectory.openBackup(Path.of(snapshot.get()), invocation)) {
                 StoredValues values = source.valuesOf(backup, invocation.env());
                 ConsoleConfig config = config(invocation);
                 serve(

@@ -2,10 +2,10 @@ package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.output.Sentence;
-import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.install.Installation;
 import io.jarnetes.launcher.install.Scripts;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.os.Folders;
 import io.jarnetes.os.Platform;
 import io.jarnetes.os.UserShell;
 import java.io.File;
@@ -134,7 +134,7 @@ public final class LaunchersCommand extends OwnCommand {
                     if (!other.equals(installation) && Files.exists(other.jar())) {
                         // If the jar is in use, everything stays.
                         Files.delete(other.jar());
-                        DataDirectory.delete(home);
+                        Folders.delete(home);
                     }
                 } catch (IOException e) {
                     // Windows keeps files that are in use. The next installation tries again.

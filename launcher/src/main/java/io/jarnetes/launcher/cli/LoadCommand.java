@@ -5,15 +5,10 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.workers.ClusterLabel;
 import io.jarnetes.launcher.workers.Docker;
-import io.jarnetes.launcher.workers.Scratch;
-import java.io.File;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 /** {@code jarnetes load}: copies local images into the workers. */
 public final class LoadCommand extends OwnCommand {
@@ -52,7 +47,7 @@ public final class LoadCommand extends OwnCommand {
         List<String> containers = containers(invocation.env());
         List<String> tagged = images.stream().map(this::tagged).toList();
         for (String container : containers) {
-            copy(tagged, container, invocation.stop());
+            docker.load(tagged, container, invocation.stop());
             invocation.out().println("loaded " + String.join(", ", tagged) + " into " + container);
         }
         if (tagged.stream().anyMatch(image -> image.endsWith(":latest"))) {
@@ -90,32 +85,5 @@ public final class LoadCommand extends OwnCommand {
                             .formatted(name));
         }
         return name;
-    }
-
-    private void copy(List<String> images, String container, CompletableFuture<Void> stop)
-            throws IOException {
-        try (Scratch scratch = Scratch.create()) {
-            File errors = scratch.dir().resolve("errors").toFile();
-            ProcessBuilder save =
-                    docker.command(
-                            Stream.concat(Stream.of("save", "--"), images.stream()).toList());
-            ProcessBuilder load =
-                    docker.command(List.of("exec", "--interactive", container, "worker", "load"));
-            save.redirectError(Redirect.appendTo(errors));
-            load.redirectError(Redirect.appendTo(errors)).redirectOutput(Redirect.DISCARD);
-            boolean ok = true;
-            for (Process process : ProcessBuilder.startPipeline(List.of(save, load))) {
-                ok &= Docker.await(process, stop::isDone) && process.exitValue() == 0;
-            }
-            if (!ok) {
-                throw new UserException(
-                        "not loaded into %s: %s"
-                                .formatted(
-                                        container,
-                                        stop.isDone()
-                                                ? "stopped"
-                                                : Docker.oneLine(Docker.end(errors))));
-            }
-        }
     }
 }

@@ -17,6 +17,7 @@ import io.jarnetes.launcher.backup.Revisions;
 import io.jarnetes.launcher.backup.Steps;
 import io.jarnetes.launcher.backup.TemporaryFolder;
 import io.jarnetes.launcher.cluster.EtcdAccess;
+import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.open.BackupKeys;
 import io.jarnetes.launcher.open.CopiedKeys;
 import io.jarnetes.launcher.open.LocalApi;
@@ -89,7 +90,10 @@ public final class OpenCommand extends OwnCommand {
         }
         Path path = backup(words.subList(0, words.size() - count));
         try (TemporaryFolder folder = new TemporaryFolder(invocation.env());
-                LocalApi api = new LocalApi(new KlogLog(invocation.err(), false, 0, "open"))) {
+                LocalApi api =
+                        new LocalApi(
+                                Console.newToken(),
+                                new KlogLog(invocation.err(), false, 0, "open"))) {
             Session session = new Session(invocation, command, folder, api);
             return path == null ? session.ofCluster() : session.ofBackup(path);
         }
@@ -130,7 +134,7 @@ public final class OpenCommand extends OwnCommand {
 
         int ofBackup(Path path) throws IOException, InterruptedException {
             source.refuseEtcdFlags("a backup");
-            try (Backup backup = Backup.open(path, invocation)) {
+            try (Backup backup = DataDirectory.openBackup(path, invocation)) {
                 StoredValues values = source.valuesOf(backup, invocation.env());
                 String name = path.toString();
                 return serve(

@@ -9,6 +9,7 @@ import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.launcher.backup.Backup;
 import io.jarnetes.launcher.backup.KeyPrefix;
 import io.jarnetes.launcher.cluster.EtcdAccess;
+import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.registry.Registry;
 import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Path;
@@ -66,7 +67,7 @@ public final class Registries implements AutoCloseable {
         if (path.isEmpty()) {
             throw new UserException("the name of the backup is empty");
         }
-        Backup backup = Backup.open(Path.of(path), invocation);
+        Backup backup = DataDirectory.openBackup(Path.of(path), invocation);
         closers.add(backup::close);
         return add(backup.store(), source.valuesOf(backup, invocation.env()));
     }

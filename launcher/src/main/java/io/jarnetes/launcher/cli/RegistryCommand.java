@@ -8,6 +8,7 @@ import io.jarnetes.console.usage.Usage;
 import io.jarnetes.console.usage.UsageMeter;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.ReadException;
+import io.jarnetes.launcher.backup.InspectException;
 import io.jarnetes.launcher.backup.Revisions;
 import io.jarnetes.launcher.backup.Steps;
 import io.jarnetes.launcher.registry.Comparison;
@@ -110,7 +111,7 @@ public final class RegistryCommand extends OwnCommand {
                 }
             } catch (ReadException e) {
                 throw new UserException(Printable.line(stores.explained(e)), e);
-            } catch (UserException e) {
+            } catch (UserException | InspectException e) {
                 throw new UserException(Printable.line(String.valueOf(e.getMessage())), e);
             }
             stores.warnings().forEach(notes);

@@ -7,7 +7,6 @@ import io.jarnetes.base.output.Sentence;
 import io.jarnetes.base.output.Terminal;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.UpConsole;
-import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.network.BindAddress;
@@ -25,6 +24,7 @@ import io.jarnetes.launcher.up.ReadyText;
 import io.jarnetes.launcher.up.RunningCluster;
 import io.jarnetes.launcher.up.StartLog;
 import io.jarnetes.launcher.workers.DockerWorkers;
+import io.jarnetes.os.Folders;
 import io.jarnetes.os.Platform;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -231,7 +231,7 @@ public final class UpCommand extends OwnCommand {
         owner.watch();
         int status = up(options.withTemporaryData(), inLab, saved, console, invocation, owner);
         try {
-            DataDirectory.delete(dir);
+            Folders.delete(dir);
         } catch (IOException e) {
             throw new UserException(dir + " can't be removed: " + Sentence.of(e), e);
         }

@@ -1,14 +1,16 @@
 package io.jarnetes.launcher.directory;
 
+import io.jarnetes.base.Invocation;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.backup.Backup;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.os.Folders;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -177,7 +179,7 @@ public final class DataDirectory implements AutoCloseable {
             for (Path entry : entries()) {
                 String name = String.valueOf(entry.getFileName());
                 if (!WITHOUT_CLUSTER.contains(name) && (made || !isJoinFolder(entry))) {
-                    delete(entry);
+                    Folders.delete(entry);
                 }
             }
             if (!Files.exists(logs())) {
@@ -197,15 +199,6 @@ public final class DataDirectory implements AutoCloseable {
     private List<Path> entries() throws IOException {
         try (Stream<Path> files = Files.list(dir)) {
             return files.toList();
-        }
-    }
-
-    /** Deletes a file, or a directory with everything in it. */
-    public static void delete(Path root) throws IOException {
-        try (Stream<Path> files = Files.walk(root)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
         }
     }
 
@@ -308,5 +301,16 @@ public final class DataDirectory implements AutoCloseable {
         return dataDir.equals(Path.of(usual()).toAbsolutePath())
                 ? List.of()
                 : List.of("--data-dir", dataDir.toString());
+    }
+
+    /** Opens any backup, including a stopped cluster's data directory with its encryption keys. */
+    public static Backup openBackup(Path source, Invocation invocation) {
+        if (Files.isDirectory(source) && DirectoryLock.isHeld(source)) {
+            throw new UserException(
+                    "%s is in use by a running cluster; read that with --data-dir %s"
+                            .formatted(source, source));
+        }
+        Path keys = Remembered.read(source).encryptionConfig();
+        return Backup.open(source, Files.isReadable(keys) ? keys : null, invocation);
     }
 }

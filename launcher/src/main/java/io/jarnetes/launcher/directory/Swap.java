@@ -4,6 +4,7 @@ import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.disk.DiskException;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.os.Folders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -77,7 +78,7 @@ public final class Swap {
             }
             List<Path> all = replaced();
             for (Path outdated : all.subList(0, Math.max(0, all.size() - KEPT))) {
-                DataDirectory.delete(outdated);
+                Folders.delete(outdated);
             }
             disk.deleteDirectory(pending.resolve(NEW));
             disk.deleteDirectory(pending);

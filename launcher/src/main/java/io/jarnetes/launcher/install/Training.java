@@ -1,6 +1,6 @@
 package io.jarnetes.launcher.install;
 
-import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.os.Folders;
 import io.jarnetes.os.Platform;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -183,7 +183,7 @@ public final class Training {
         try (Stream<Path> files = Files.walk(folder)) {
             // The JVM's files are read-only, and Windows doesn't delete those.
             files.forEach(file -> file.toFile().setWritable(true));
-            DataDirectory.delete(folder);
+            Folders.delete(folder);
         } catch (IOException | UncheckedIOException e) {
             // There is none, or the next training removes what is still in use.
         }

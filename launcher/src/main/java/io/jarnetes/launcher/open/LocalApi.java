@@ -5,8 +5,6 @@ import io.jarnetes.apiserver.server.readonly.ReadOnlyServer;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.tls.Tls;
-import io.jarnetes.console.Console;
-import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.backup.TemporaryFolder;
 import io.jarnetes.pki.SelfSigned;
 import java.io.IOException;
@@ -21,32 +19,32 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * The read-only API on a free port of loopback, with a new certificate and a new token. It starts
- * in the background, while the backup is being opened.
+ * The read-only API on a free port of loopback, with a new certificate. It starts in the
+ * background, while the backup is being opened.
  */
 public final class LocalApi implements AutoCloseable {
+    private static final String LOOPBACK = "127.0.0.1";
+
     private record Started(ReadOnlyServer server, String kubeconfig) {}
 
     private final CompletableFuture<Started> started;
 
-    public LocalApi(Log log) {
+    public LocalApi(String token, Log log) {
         started =
                 CompletableFuture.supplyAsync(
-                        () -> start(log), task -> Thread.ofPlatform().daemon().start(task));
+                        () -> start(token, log), task -> Thread.ofPlatform().daemon().start(task));
     }
 
-    private static Started start(Log log) {
-        SelfSigned made =
-                SelfSigned.make(List.of(UpOptions.LOOPBACK), Clock.systemUTC(), new SecureRandom());
-        String token = Console.newToken();
+    private static Started start(String token, Log log) {
+        SelfSigned made = SelfSigned.make(List.of(LOOPBACK), Clock.systemUTC(), new SecureRandom());
         try {
             ReadOnlyServer server =
                     new ReadOnlyServer(
-                            new InetSocketAddress(UpOptions.LOOPBACK, 0),
+                            new InetSocketAddress(LOOPBACK, 0),
                             new Tls.Identity(made.chain(), made.keys().getPrivate()),
                             token,
                             log);
-            String url = "https://" + UpOptions.LOOPBACK + ":" + server.address().getPort();
+            String url = "https://" + LOOPBACK + ":" + server.address().getPort();
             return new Started(server, made.kubeconfig("backup", url, ReadOnlyServer.USER, token));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -8,7 +8,6 @@ import io.jarnetes.apiserver.server.storage.codec.StoredValues.Content;
 import io.jarnetes.console.values.KeyText;
 import io.jarnetes.console.values.ObjectChanges;
 import io.jarnetes.console.values.Ref;
-import io.jarnetes.console.writes.Describer;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.launcher.backup.Steps;
@@ -212,7 +211,7 @@ public final class Comparison {
         if (areas.isEmpty()) {
             return;
         }
-        if (!withNoise && Describer.isHeartbeat(before, after, areas)) {
+        if (!withNoise && ObjectChanges.isHeartbeat(before, after, areas)) {
             leftOut++;
             return;
         }

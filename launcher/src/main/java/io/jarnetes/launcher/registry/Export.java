@@ -8,8 +8,8 @@ import io.jarnetes.console.values.RegistryNames;
 import io.jarnetes.console.values.RegistryNames.Place;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.kubemodel.GoJson;
+import io.jarnetes.launcher.backup.InspectException;
 import io.jarnetes.launcher.backup.Revisions;
-import io.jarnetes.launcher.text.UserException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -112,7 +112,7 @@ public final class Export {
         }
         ObjectNode object = registry.read(pair).object();
         if (object == null || Manifest.kind(object).isEmpty()) {
-            throw new UserException(
+            throw new InspectException(
                     "%1$s isn't a Kubernetes object; `jarnetes registry get %1$s` shows its value"
                             .formatted(KeyText.of(key)));
         }
@@ -134,7 +134,7 @@ public final class Export {
                 now != null && now.created() <= registry.oldest() ? 0 : registry.lastDeletion(key);
         if (now == null && deletion == 0) {
             String message = String.valueOf(registry.missing(key, 0).getMessage());
-            throw new UserException(
+            throw new InspectException(
                     registry.oldest() == 1
                             ? message
                             : "%s (if it was deleted before revision %d, where the history begins, use an earlier backup)"
@@ -143,7 +143,7 @@ public final class Export {
         long last = now == null ? deletion - 1 : newest;
         long intact = registry.lastIntact(key, last);
         if (intact == 0) {
-            throw new UserException(
+            throw new InspectException(
                     "the deletion of %s began before revision %d, where the history begins; use an earlier backup, or --rev %d for what was left then"
                             .formatted(KeyText.of(key), registry.oldest(), registry.oldest()));
         }

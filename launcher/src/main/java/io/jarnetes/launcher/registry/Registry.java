@@ -12,8 +12,8 @@ import io.jarnetes.console.values.RegistryNames.Place;
 import io.jarnetes.console.values.Value;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.launcher.backup.InspectException;
 import io.jarnetes.launcher.backup.Revisions;
-import io.jarnetes.launcher.text.UserException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -150,7 +150,7 @@ public final class Registry {
     /**
      * The value of a write, decrypted.
      *
-     * @throws UserException if it can't be read
+     * @throws InspectException if it can't be read
      */
     public Content read(Pair pair) {
         try {
@@ -161,7 +161,7 @@ public final class Registry {
             }
             return content;
         } catch (StorageException e) {
-            throw new UserException(
+            throw new InspectException(
                     Value.unreadable(pair, values, String.valueOf(e.getMessage())), e);
         }
     }
@@ -170,7 +170,7 @@ public final class Registry {
     @Nullable Content readable(Pair pair) {
         try {
             return read(pair);
-        } catch (UserException e) {
+        } catch (InspectException e) {
             unreadable(pair.key(), String.valueOf(e.getMessage()));
             return null;
         }
@@ -209,7 +209,7 @@ public final class Registry {
         ObjectNode object = pair == null ? null : read(pair).object();
         String text = KeyText.of(key);
         if (object == null && pair != null) {
-            throw new UserException(
+            throw new InspectException(
                     "%s isn't an object at revision %d; `jarnetes registry get %s --rev %d` shows its value"
                             .formatted(text, revision, text, revision));
         }
@@ -219,7 +219,7 @@ public final class Registry {
     /**
      * The writes of a key, oldest first.
      *
-     * @throws UserException if etcd has none
+     * @throws InspectException if etcd has none
      */
     public List<Write> history(String key) {
         List<Write> writes = new ArrayList<>();
@@ -317,7 +317,7 @@ public final class Registry {
     /**
      * The keys of a type or below a prefix, without their values.
      *
-     * @throws UserException if there are none
+     * @throws InspectException if there are none
      */
     public List<Listed> keys(String word, String namespace) {
         String prefix = names.prefix(KeyText.parse(word), namespace);
@@ -343,7 +343,7 @@ public final class Registry {
             List<String> known =
                     names.types().stream().flatMap(type -> type.aliases().stream()).toList();
             String close = known.contains(word) ? "" : Suggestion.of(word, known);
-            throw new UserException(
+            throw new InspectException(
                     "no key begins with %s/%s"
                             .formatted(
                                     KeyText.of(prefix),
@@ -362,12 +362,12 @@ public final class Registry {
      *
      * @param revision the requested revision; 0 for the present
      */
-    public UserException missing(String key, long revision) {
+    public InspectException missing(String key, long revision) {
         List<Pair> writes = writes(key);
         String text = KeyText.of(key);
         if (!writes.isEmpty()) {
             Pair last = writes.getLast();
-            return new UserException(
+            return new InspectException(
                     last.deleted() && revision == 0
                             ? "%s was deleted at revision %d; `jarnetes registry get %s --rev %d` shows it as it was"
                                     .formatted(text, last.revision(), text, last.revision() - 1)
@@ -375,7 +375,7 @@ public final class Registry {
                                     .formatted(text, revision, text));
         }
         String near = KeyText.of(near(key));
-        return new UserException(
+        return new InspectException(
                 "there is no key %s%s"
                         .formatted(
                                 text,

@@ -65,7 +65,8 @@ public final class ClusterSnapshots {
             new OneCluster(dir, lines.peerUrls()).checkAll();
         }
         try (TemporaryFolder folder = new TemporaryFolder(invocation.env());
-                Backup backup = Backup.open(runs ? download(folder) : dir, invocation);
+                Backup backup =
+                        DataDirectory.openBackup(runs ? download(folder) : dir, invocation);
                 Steps steps = new Steps(invocation)) {
             steps.begin("Writing " + file);
             long revision = backup.store().position().revision();

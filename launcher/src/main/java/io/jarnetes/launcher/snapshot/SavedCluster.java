@@ -7,6 +7,7 @@ import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.backup.Backup;
 import io.jarnetes.launcher.backup.Steps;
 import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.ExtraArgs;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.Swap;
@@ -43,7 +44,7 @@ public final class SavedCluster implements AutoCloseable {
      * @throws UserException if it is damaged, or has no Kubernetes cluster
      */
     public static SavedCluster open(Path source, Invocation invocation) {
-        Backup backup = Backup.open(source, invocation);
+        Backup backup = DataDirectory.openBackup(source, invocation);
         try {
             return new SavedCluster(source, backup, invocation);
         } catch (IOException e) {

@@ -5,10 +5,10 @@ import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.ctl.etcdutl.EtcdutlProgram;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.launcher.cluster.CommandLines;
-import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.os.Folders;
 import io.jarnetes.os.Platform;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -125,7 +125,7 @@ public final class Staging implements AutoCloseable {
                 // A running `up` may still be about to take it, and must get all or nothing.
                 Path doomed = dir.resolve(Swap.newStagingName());
                 if (Swap.isStaging(folder) && Disk.real().tryRename(dir.resolve(folder), doomed)) {
-                    DataDirectory.delete(doomed);
+                    Folders.delete(doomed);
                 }
             }
         } catch (IOException e) {

@@ -1,15 +1,18 @@
 package io.jarnetes.launcher.workers;
 
 import io.jarnetes.base.output.Sentence;
+import io.jarnetes.launcher.backup.TemporaryFolder;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -30,7 +33,7 @@ public record Docker(String program) {
     /** How a command has ended; of long output, only the end is kept. */
     record Result(boolean ok, String out, String err) {}
 
-    public ProcessBuilder command(List<String> args) {
+    ProcessBuilder command(List<String> args) {
         return new ProcessBuilder(Stream.concat(Stream.of(program), args.stream()).toList());
     }
 
@@ -55,9 +58,9 @@ public record Docker(String program) {
     }
 
     Result attempt(List<String> args) {
-        try (Scratch scratch = Scratch.create()) {
-            File out = scratch.dir().resolve("out").toFile();
-            File err = scratch.dir().resolve("err").toFile();
+        try (TemporaryFolder scratch = new TemporaryFolder(System.getenv())) {
+            File out = scratch.path().resolve("out").toFile();
+            File err = scratch.path().resolve("err").toFile();
             Process process = start(command(args).redirectOutput(out).redirectError(err));
             ProgressTimeout timeout = new ProgressTimeout(ANSWER_LIMIT);
             if (!await(process, timeout::exhausted)) {
@@ -82,7 +85,7 @@ public record Docker(String program) {
     }
 
     /** Waits until a process has ended by itself; or ends it, and returns false. */
-    public static boolean await(Process process, BooleanSupplier giveUp) {
+    static boolean await(Process process, BooleanSupplier giveUp) {
         try {
             while (!giveUp.getAsBoolean()) {
                 if (process.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
@@ -112,7 +115,7 @@ public record Docker(String program) {
     }
 
     /** The end of a file, which may be large. */
-    public static String end(File file) throws IOException {
+    static String end(File file) throws IOException {
         try (RandomAccessFile in = new RandomAccessFile(file, "r")) {
             byte[] bytes = new byte[(int) Math.min(in.length(), MOST_OUTPUT_BYTES)];
             in.seek(in.length() - bytes.length);
@@ -121,7 +124,32 @@ public record Docker(String program) {
         }
     }
 
-    public static String oneLine(String text) {
+    static String oneLine(String text) {
         return text.strip().replaceAll("\\s+", " ");
+    }
+
+    /** Copies images into a worker. */
+    public void load(List<String> images, String container, CompletableFuture<Void> stop)
+            throws IOException {
+        try (TemporaryFolder scratch = new TemporaryFolder(System.getenv())) {
+            File errors = scratch.path().resolve("errors").toFile();
+            ProcessBuilder save =
+                    command(Stream.concat(Stream.of("save", "--"), images.stream()).toList());
+            ProcessBuilder load =
+                    command(List.of("exec", "--interactive", container, "worker", "load"));
+            save.redirectError(Redirect.appendTo(errors));
+            load.redirectError(Redirect.appendTo(errors)).redirectOutput(Redirect.DISCARD);
+            boolean ok = true;
+            for (Process process : ProcessBuilder.startPipeline(List.of(save, load))) {
+                ok &= await(process, stop::isDone) && process.exitValue() == 0;
+            }
+            if (!ok) {
+                throw new UserException(
+                        "not loaded into %s: %s"
+                                .formatted(
+                                        container,
+                                        stop.isDone() ? "stopped" : oneLine(end(errors))));
+            }
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.jarnetes.launcher.workers;
 
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.Progress;
+import io.jarnetes.launcher.backup.TemporaryFolder;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -90,11 +91,11 @@ final class WorkerImage {
     }
 
     private void build(Docker docker, Path log, BooleanSupplier stopped) throws IOException {
-        try (Scratch context = Scratch.create()) {
+        try (TemporaryFolder context = new TemporaryFolder(System.getenv())) {
             for (Map.Entry<String, String> file : files.entrySet()) {
-                Files.writeString(context.dir().resolve(file.getKey()), file.getValue());
+                Files.writeString(context.path().resolve(file.getKey()), file.getValue());
             }
-            ProcessBuilder build = docker.command(arguments(context.dir()));
+            ProcessBuilder build = docker.command(arguments(context.path()));
             // Only BuildKit skips the stage that downloads the programs. It may need buildx.
             if (!System.getenv().getOrDefault("JARNETES_WORKER_PROGRAMS", "").isEmpty()) {
                 build.environment().putIfAbsent("DOCKER_BUILDKIT", "1");

@@ -22,8 +22,7 @@ import io.jarnetes.etcd.storage.membership.RaftCluster;
 import io.jarnetes.etcd.storage.mvcc.Mvcc;
 import io.jarnetes.etcd.storage.wal.Wal;
 import io.jarnetes.etcd.storage.wal.WalOptions;
-import io.jarnetes.launcher.directory.DataDirectory;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.os.Folders;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.text.Digests;
 import java.io.ByteArrayOutputStream;
@@ -160,7 +159,7 @@ class BackupTest {
 
     private List<String> keys(Path source) {
         List<String> keys = new ArrayList<>();
-        try (Backup backup = Backup.open(source, invocation)) {
+        try (Backup backup = Backup.open(source, null, invocation)) {
             backup.store().values("", "", 0, pair -> keys.add(pair.key()));
         }
         return keys;
@@ -168,7 +167,7 @@ class BackupTest {
 
     private void assertRefused(Path source, String cause) {
         assertThatThrownBy(() -> keys(source))
-                .isInstanceOf(UserException.class)
+                .isInstanceOf(InspectException.class)
                 .hasMessageContaining(cause)
                 .hasMessageNotContaining("\n");
     }
@@ -197,7 +196,7 @@ class BackupTest {
     void aSavedClusterBringsItsKeys() throws IOException {
         Path saved =
                 file(zip(Map.of("etcd.db", snapshot(), "encryption.yaml", "keys".getBytes(UTF_8))));
-        try (Backup backup = Backup.open(saved, invocation)) {
+        try (Backup backup = Backup.open(saved, null, invocation)) {
             assertThat(Objects.requireNonNull(backup.encryption()))
                     .hasContent("keys")
                     .startsWith(temporary);
@@ -206,7 +205,7 @@ class BackupTest {
 
     @Test
     void thePrefixIsFoundAndRevisionsAreChecked() throws IOException {
-        try (Backup backup = Backup.open(file(snapshot()), invocation)) {
+        try (Backup backup = Backup.open(file(snapshot()), null, invocation)) {
             assertThat(KeyPrefix.find(backup.store(), 0)).isEqualTo("/kubernetes.io");
             assertThat(Revisions.require(backup.store(), 0)).isEqualTo(4);
             assertThat(Revisions.require(backup.store(), 3)).isEqualTo(3);
@@ -225,7 +224,7 @@ class BackupTest {
         assertThat(member.resolve("member/snap/db")).hasBinaryContent(before);
         assertThat(keys(member("alone", 1, 3))).containsExactly(FIRST, "2", "3", "4");
 
-        DataDirectory.delete(member.resolve("member/wal"));
+        Folders.delete(member.resolve("member/wal"));
         assertRefused(member, "to open the database without its last entries");
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.etcd.ctl.etcdutl.EtcdutlProgram;
 import io.jarnetes.launcher.Commands;
-import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.os.Folders;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ class OneClusterTest {
     private void restoreAlone(int member, String... flags) throws Exception {
         Path folder = dir.resolve("etcd-" + member);
         if (Files.exists(folder)) {
-            DataDirectory.delete(folder);
+            Folders.delete(folder);
         }
         List<String> words = new ArrayList<>(List.of(flags));
         words.addAll(
@@ -118,9 +118,9 @@ class OneClusterTest {
     @Test
     void anEmptyMemberCatchesUpOnlyFromAMajorityWithTheWholeLog() throws Exception {
         startNew();
-        DataDirectory.delete(dir.resolve("etcd-3"));
+        Folders.delete(dir.resolve("etcd-3"));
         cluster.checkAll();
-        DataDirectory.delete(dir.resolve("etcd-2"));
+        Folders.delete(dir.resolve("etcd-2"));
         refused("none is in etcd-2 and etcd-3");
         restore(0, 1, 2);
         refused("none is in etcd-3");
@@ -147,7 +147,7 @@ class OneClusterTest {
             assertThatThrownBy(() -> cluster.checkUnchanged(name))
                     .hasMessageContaining("was replaced");
         }
-        DataDirectory.delete(dir.resolve("etcd-1"));
+        Folders.delete(dir.resolve("etcd-1"));
         assertThatThrownBy(() -> cluster.checkUnchanged("etcd-1"))
                 .hasMessageContaining("has no data");
     }

@@ -55,7 +55,7 @@ class EtcdVersionsTest {
         Invocation invocation =
                 new Invocation(
                         List.of(), Map.of(), System.out, System.err, new CompletableFuture<>());
-        try (Backup backup = Backup.open(source, invocation)) {
+        try (Backup backup = Backup.open(source, null, invocation)) {
             backup.store()
                     .values(
                             "",
