@@ -51,6 +51,7 @@
     <module>controller-manager</module>
     <module>scheduler</module>
     <module>node</module>
+    <module>lib/inspect</module>
     <module>console</module>
     <module>launcher</module>
     <module>hack/benchmarks</module>
@@ -467,6 +468,11 @@
       <dependency>
         <groupId>io.jarnetes</groupId>
         <artifactId>node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
+        <artifactId>inspect</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

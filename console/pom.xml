@@ -37,20 +37,11 @@
     </dependency>
     <dependency>
       <groupId>io.jarnetes</groupId>
-      <artifactId>etcd-ctl</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.jarnetes</groupId>
-      <artifactId>apiserver-server</artifactId>
+      <artifactId>inspect</artifactId>
     </dependency>
     <dependency>
       <groupId>io.jarnetes</groupId>
       <artifactId>tests-support</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.jarnetes</groupId>
-      <artifactId>etcd-server</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -54,6 +54,10 @@
     </dependency>
     <dependency>
       <groupId>io.jarnetes</groupId>
+      <artifactId>inspect</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
       <artifactId>console</artifactId>
     </dependency>
   </dependencies>

@@ -147,6 +147,11 @@
         </dependency>
         <dependency>
           <groupId>io.jarnetes</groupId>
+          <artifactId>inspect</artifactId>
+          <scope>compile</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.jarnetes</groupId>
           <artifactId>console</artifactId>
           <scope>compile</scope>
         </dependency>

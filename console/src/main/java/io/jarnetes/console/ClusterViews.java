@@ -9,8 +9,8 @@ import io.jarnetes.console.raft.Cluster;
 import io.jarnetes.console.raft.RaftRoutes;
 import io.jarnetes.console.raft.Recorder;
 import io.jarnetes.console.way.WayRoutes;
-import io.jarnetes.console.writes.Requests;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
+import io.jarnetes.inspect.writes.Requests;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

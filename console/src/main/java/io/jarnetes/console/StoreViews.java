@@ -12,9 +12,9 @@ import io.jarnetes.console.store.Commands;
 import io.jarnetes.console.store.Follower;
 import io.jarnetes.console.store.Mirror;
 import io.jarnetes.console.store.State;
-import io.jarnetes.console.writes.Describer;
-import io.jarnetes.console.writes.Requests;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.inspect.writes.Describer;
+import io.jarnetes.inspect.writes.Requests;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.log.JavaLogs;
 import io.jarnetes.base.output.Sentence;
-import io.jarnetes.launcher.backup.InspectException;
+import io.jarnetes.inspect.InspectException;
 import io.jarnetes.launcher.cli.CommandLine;
 import io.jarnetes.launcher.cli.Help;
 import io.jarnetes.launcher.install.Installation;

@@ -2,7 +2,7 @@ package io.jarnetes.console.raft;
 
 import io.jarnetes.base.BargingLock;
 import io.jarnetes.base.probe.ProbeEvent;
-import io.jarnetes.console.writes.Requests;
+import io.jarnetes.inspect.writes.Requests;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

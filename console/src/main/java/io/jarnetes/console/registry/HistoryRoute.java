@@ -6,12 +6,12 @@ import io.jarnetes.console.http.Routes;
 import io.jarnetes.console.store.Commands;
 import io.jarnetes.console.store.Mirror;
 import io.jarnetes.console.store.State;
-import io.jarnetes.console.values.KeyText;
-import io.jarnetes.console.writes.Describer;
-import io.jarnetes.console.writes.Write;
 import io.jarnetes.etcd.ctl.reader.KeyChange;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.inspect.values.KeyText;
+import io.jarnetes.inspect.writes.Describer;
+import io.jarnetes.inspect.writes.Write;
 import java.util.ArrayList;
 import java.util.List;
 

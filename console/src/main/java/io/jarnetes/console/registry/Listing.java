@@ -1,7 +1,7 @@
 package io.jarnetes.console.registry;
 
-import io.jarnetes.console.values.KeyText;
 import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.inspect.values.KeyText;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;

@@ -5,8 +5,8 @@ import io.jarnetes.console.http.Feature;
 import io.jarnetes.console.http.Routes;
 import io.jarnetes.console.store.Commands;
 import io.jarnetes.console.store.Mirror;
-import io.jarnetes.console.writes.Author;
-import io.jarnetes.console.writes.Write;
+import io.jarnetes.inspect.writes.Author;
+import io.jarnetes.inspect.writes.Write;
 import java.util.List;
 
 /** Answers from the journal alone, so it works while etcd is away. */

@@ -2,7 +2,6 @@ package io.jarnetes.console.store;
 
 import io.jarnetes.base.log.Log;
 import io.jarnetes.console.store.Journal.Entry;
-import io.jarnetes.console.writes.Describer;
 import io.jarnetes.etcd.ctl.reader.KeyChange;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.ReadException;
@@ -10,6 +9,7 @@ import io.jarnetes.etcd.ctl.reader.ReadException.Reason;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.etcd.ctl.reader.StoreReader.Changes;
 import io.jarnetes.etcd.ctl.reader.StoreReader.Position;
+import io.jarnetes.inspect.writes.Describer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

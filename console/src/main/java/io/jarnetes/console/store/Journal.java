@@ -1,8 +1,8 @@
 package io.jarnetes.console.store;
 
-import io.jarnetes.console.writes.Requests;
-import io.jarnetes.console.writes.Write;
 import io.jarnetes.etcd.ctl.reader.KeyChange;
+import io.jarnetes.inspect.writes.Requests;
+import io.jarnetes.inspect.writes.Write;
 import java.util.ArrayDeque;
 import java.util.Deque;
 

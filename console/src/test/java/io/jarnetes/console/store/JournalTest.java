@@ -2,10 +2,10 @@ package io.jarnetes.console.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.console.writes.Author;
-import io.jarnetes.console.writes.Write;
 import io.jarnetes.etcd.ctl.reader.KeyChange;
 import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.inspect.writes.Author;
+import io.jarnetes.inspect.writes.Write;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

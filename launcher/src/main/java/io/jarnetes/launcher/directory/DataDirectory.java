@@ -2,8 +2,8 @@ package io.jarnetes.launcher.directory;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.output.Sentence;
+import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.backup.Backup;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Folders;

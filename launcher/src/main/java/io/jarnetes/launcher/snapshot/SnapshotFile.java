@@ -1,7 +1,7 @@
 package io.jarnetes.launcher.snapshot;
 
-import io.jarnetes.launcher.backup.BackupFile;
-import io.jarnetes.launcher.backup.Steps;
+import io.jarnetes.inspect.backup.BackupFile;
+import io.jarnetes.inspect.backup.Steps;
 import io.jarnetes.os.Platform;
 import io.jarnetes.text.Digests;
 import java.io.BufferedOutputStream;

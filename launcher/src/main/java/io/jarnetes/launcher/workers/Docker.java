@@ -1,7 +1,7 @@
 package io.jarnetes.launcher.workers;
 
 import io.jarnetes.base.output.Sentence;
-import io.jarnetes.launcher.backup.TemporaryFolder;
+import io.jarnetes.inspect.TemporaryFolder;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import java.io.File;

@@ -1,8 +1,8 @@
 package io.jarnetes.launcher.workers;
 
 import io.jarnetes.base.output.Sentence;
+import io.jarnetes.inspect.TemporaryFolder;
 import io.jarnetes.launcher.Progress;
-import io.jarnetes.launcher.backup.TemporaryFolder;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.etcd.ctl.reader.SnapshotReader;
-import io.jarnetes.launcher.registry.Export;
-import io.jarnetes.launcher.registry.Registry;
+import io.jarnetes.inspect.registry.Export;
+import io.jarnetes.inspect.registry.Registry;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

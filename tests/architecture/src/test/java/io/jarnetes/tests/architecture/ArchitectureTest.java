@@ -283,6 +283,7 @@ class ArchitectureTest {
                     .resideOutsideOfPackages(
                             "io.jarnetes.pki..",
                             "io.jarnetes.launcher..",
+                            "io.jarnetes.inspect.open",
                             "io.jarnetes.etcd.server..",
                             "io.jarnetes.apiserver.server..",
                             "io.jarnetes.controllermanager..",

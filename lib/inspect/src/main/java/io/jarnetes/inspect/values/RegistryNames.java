@@ -1,0 +1,201 @@
+package io.jarnetes.inspect.values;
+
+import io.jarnetes.apiserver.schema.ResourceDefinition;
+import io.jarnetes.apiserver.schema.ResourceTable;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Translates the names that people type into etcd's keys: {@code deploy/web} and {@code
+ * deployments/default/web} stand for {@code /registry/deployments/default/web}. Types can be
+ * written with all names that kubectl knows. Those of custom resources come from their definitions,
+ * which are read only if a name is unknown.
+ */
+public final class RegistryNames {
+
+    private final String root;
+    private final List<Type> types = new ArrayList<>();
+    private final Supplier<List<ObjectNode>> definitions;
+    private boolean complete;
+
+    /**
+     * A resource.
+     *
+     * @param name as kubectl shows it; that of a custom resource includes the group
+     * @param aliases all names, in lower case
+     * @param prefix the prefix of its keys, with a trailing slash
+     */
+    public record Type(String name, List<String> aliases, boolean namespaced, String prefix) {}
+
+    /**
+     * Where a key belongs.
+     *
+     * @param type outside the API servers' prefix, the key's first folder
+     * @param prefix of all keys of the type
+     * @param namespace empty for none
+     */
+    public record Place(String type, String prefix, String namespace, String name) {}
+
+    /**
+     * @param prefix the API servers' {@code --etcd-prefix}, without a trailing slash
+     * @param definitions the CustomResourceDefinitions in etcd
+     */
+    public RegistryNames(String prefix, Supplier<List<ObjectNode>> definitions) {
+        root = prefix + "/";
+        this.definitions = definitions;
+        Map<String, Type> byPrefix = new LinkedHashMap<>();
+        for (ResourceDefinition each : ResourceTable.known().all()) {
+            if (each.isStored()) {
+                byPrefix.putIfAbsent(
+                        each.storagePrefix(),
+                        new Type(
+                                each.plural(),
+                                aliases(
+                                        each.plural(),
+                                        each.singular(),
+                                        each.group(),
+                                        each.shortNames()),
+                                each.namespaced(),
+                                root + each.storagePrefix() + "/"));
+            }
+        }
+        types.addAll(byPrefix.values());
+    }
+
+    private static List<String> aliases(
+            String plural, String singular, String group, List<String> shortNames) {
+        List<String> names = new ArrayList<>(List.of(plural, singular));
+        names.addAll(shortNames);
+        if (!group.isEmpty()) {
+            names.add(plural + "." + group);
+            names.add(singular + "." + group);
+        }
+        return names;
+    }
+
+    /** The beginning of the API servers' keys, with a trailing slash. */
+    public String root() {
+        return root;
+    }
+
+    /** Reads no definitions, so it also places the keys of types that are gone or unknown. */
+    public Place place(String key) {
+        if (!key.startsWith(root)) {
+            int slash = key.indexOf('/', 1);
+            String folder = slash < 0 ? key : key.substring(0, slash + 1);
+            return new Place(folder, folder, "", key.substring(folder.length()));
+        }
+        for (Type type : types) {
+            if (key.startsWith(type.prefix())) {
+                return place(key, type.name(), type.prefix());
+            }
+        }
+        String[] parts = key.substring(root.length()).split("/", 3);
+        return parts.length == 3 && parts[0].contains(".")
+                ? place(key, parts[1] + "." + parts[0], root + parts[0] + "/" + parts[1] + "/")
+                : place(key, parts[0], root + parts[0] + (parts.length > 1 ? "/" : ""));
+    }
+
+    private static Place place(String key, String type, String prefix) {
+        String rest = key.substring(prefix.length());
+        int slash = rest.indexOf('/');
+        return new Place(
+                type, prefix, rest.substring(0, Math.max(0, slash)), rest.substring(slash + 1));
+    }
+
+    /** All types, including custom resources. */
+    public List<Type> types() {
+        if (!complete) {
+            complete = true;
+            definitions.get().forEach(definition -> types.add(custom(definition.path("spec"))));
+        }
+        return types;
+    }
+
+    private Type custom(JsonNode spec) {
+        JsonNode names = spec.path("names");
+        String plural = names.path("plural").asString("");
+        String group = spec.path("group").asString("");
+        List<String> shortNames = new ArrayList<>();
+        names.path("shortNames").forEach(each -> shortNames.add(each.asString("")));
+        String kind = names.path("kind").asString("").toLowerCase(Locale.ROOT);
+        return new Type(
+                plural + "." + group,
+                aliases(plural, names.path("singular").asString(kind), group, shortNames),
+                spec.path("scope").asString("").equals("Namespaced"),
+                root + group + "/" + plural + "/");
+    }
+
+    /** Finds a type by any of its names. */
+    public Optional<Type> type(String word) {
+        String name = word.toLowerCase(Locale.ROOT);
+        Optional<Type> known = named(name);
+        if (known.isPresent() || complete) {
+            return known;
+        }
+        types();
+        return named(name);
+    }
+
+    private Optional<Type> named(String name) {
+        return types.stream().filter(type -> type.aliases().contains(name)).findFirst();
+    }
+
+    /** Finds the type that a key belongs to. */
+    public Optional<Type> typeOf(String key) {
+        return types().stream().filter(type -> key.startsWith(type.prefix())).findFirst();
+    }
+
+    /**
+     * The keys that a word may stand for, the most likely first.
+     *
+     * @param word {@code TYPE/NAME}, {@code TYPE/NAMESPACE/NAME}, or a key with or without {@code
+     *     /registry/}
+     * @param namespace for names without one
+     */
+    public List<String> keys(String word, String namespace) {
+        if (word.startsWith("/")) {
+            return List.of(word);
+        }
+        List<String> keys = new ArrayList<>();
+        int slash = word.indexOf('/');
+        String rest = word.substring(slash + 1);
+        type(slash < 0 ? word : word.substring(0, slash))
+                .filter(type -> slash > 0 && !rest.isEmpty())
+                .ifPresent(type ->
+                        keys.add(
+                                type.prefix()
+                                        + (type.namespaced() && !rest.contains("/")
+                                                ? namespace + "/"
+                                                : "")
+                                        + rest));
+        keys.add(root + word);
+        return keys;
+    }
+
+    /**
+     * The prefix of the keys that a word stands for, without a trailing slash.
+     *
+     * @param namespace empty for all
+     */
+    public String prefix(String word, String namespace) {
+        String path = word.endsWith("/") ? word.substring(0, word.length() - 1) : word;
+        if (path.startsWith("/")) {
+            return path;
+        }
+        int slash = path.indexOf('/');
+        String rest = slash < 0 ? namespace : path.substring(slash + 1);
+        return type(slash < 0 ? path : path.substring(0, slash))
+                .map(type -> type.prefix() + rest)
+                .map(prefix ->
+                        prefix.endsWith("/") ? prefix.substring(0, prefix.length() - 1) : prefix)
+                .orElse(root + path);
+    }
+}
