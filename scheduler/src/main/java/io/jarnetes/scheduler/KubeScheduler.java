@@ -1,13 +1,13 @@
 package io.jarnetes.scheduler;
 
 import io.jarnetes.base.Activity;
-import io.jarnetes.base.GoPlatform;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.kubeclient.component.ComponentFlags;
+import io.jarnetes.os.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,7 +93,7 @@ public final class KubeScheduler implements Program {
                 config.firstBackoff(),
                 config.lastBackoff(),
                 longest,
-                GoPlatform.hostName());
+                Platform.current().hostName());
     }
 
     /**

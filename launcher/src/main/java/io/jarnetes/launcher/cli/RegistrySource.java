@@ -12,6 +12,7 @@ import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.text.UserException;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -212,13 +213,15 @@ public final class RegistrySource {
      * Finds the encryption configuration near other files: {@code pki init} and {@code up} put it
      * beside the kubeconfigs, one level above the folder of etcd's authority.
      */
-    private static @Nullable Path beside(String authority, String kubeconfig) {
+    private static @Nullable Path beside(String authority, String kubeconfigs) {
         List<Path> places = new ArrayList<>();
         if (!authority.isEmpty()) {
             places.add(Path.of(authority).resolveSibling("..").resolve(KEYS));
         }
-        if (!kubeconfig.isEmpty()) {
-            places.add(Path.of(kubeconfig).resolveSibling(KEYS));
+        for (String kubeconfig : kubeconfigs.split(File.pathSeparator, -1)) {
+            if (!kubeconfig.isEmpty()) {
+                places.add(Path.of(kubeconfig).resolveSibling(KEYS));
+            }
         }
         return places.stream()
                 .map(RegistrySource::inUse)

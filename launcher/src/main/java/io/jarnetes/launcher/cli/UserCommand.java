@@ -20,7 +20,7 @@ public final class UserCommand {
     /** Waits for the command, and returns its status. It gets our signals from now on. */
     public static int run(List<String> words, Path kubeconfig, Invocation invocation)
             throws InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(words).inheritIO();
+        ProcessBuilder builder = Platform.current().process(words).inheritIO();
         Map<String, String> env = builder.environment();
         ChildExit.restore(env);
         env.put("KUBECONFIG", kubeconfig.toString());

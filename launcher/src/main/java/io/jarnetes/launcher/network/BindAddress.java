@@ -3,6 +3,7 @@ package io.jarnetes.launcher.network;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.os.Platform;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -48,7 +49,7 @@ public record BindAddress(InetAddress address) {
         List<String> names =
                 new ArrayList<>(
                         address.isAnyLocalAddress() ? Machine.addresses() : List.of(text()));
-        String name = Machine.name();
+        String name = Platform.current().hostName();
         if (Hosts.isName(name)) {
             names.add(name);
         }

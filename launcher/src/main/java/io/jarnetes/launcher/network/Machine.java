@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.network;
 
-import io.jarnetes.base.GoPlatform;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import io.netty.util.NetUtil;
@@ -16,7 +15,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
-/** The name and the addresses of this machine. */
+/** The addresses of this machine. */
 public final class Machine {
 
     private record Found(InetAddress address, int rank, int index) {
@@ -26,15 +25,6 @@ public final class Machine {
     }
 
     private Machine() {}
-
-    /** The host name. Java's own way needs it to resolve, which it often doesn't in a container. */
-    public static String name() {
-        try {
-            return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
-        } catch (IOException notLinux) {
-            return GoPlatform.hostName();
-        }
-    }
 
     /**
      * The addresses that other machines can use, the likeliest first: IPv4 before IPv6, and the

@@ -92,7 +92,7 @@ public final class Detached {
                         : List.of("-jar", path));
         command.add("up");
         command.addAll(invocation.args());
-        ProcessBuilder builder = new ProcessBuilder(command);
+        ProcessBuilder builder = Platform.current().process(command);
         NOT_PASSED_ON.forEach(builder.environment()::remove);
         builder.environment().put(CommandName.VARIABLE, CommandName.of(invocation.env()).text());
         return builder.redirectErrorStream(true).redirectOutput(Redirect.appendTo(log.toFile()));

@@ -5,11 +5,11 @@ import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.ComponentRules;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.launcher.network.Machine;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.workers.WorkerRules;
+import io.jarnetes.os.Platform;
 import io.jarnetes.pki.Profiles;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ public record PrintedCommands(List<String> commands, List<String> notes) {
         Ports ports = Ports.plan(options, remembered.peerPorts());
         String identity =
                 remembered.identity().isEmpty()
-                        ? Remembered.newIdentity(Machine.name())
+                        ? Remembered.newIdentity(Platform.current().hostName())
                         : remembered.identity();
         CommandLines lines =
                 new CommandLines(

@@ -21,7 +21,6 @@ import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.StatusFile;
 import io.jarnetes.launcher.directory.Swap;
-import io.jarnetes.launcher.network.Machine;
 import io.jarnetes.launcher.reset.Snapshots;
 import io.jarnetes.launcher.snapshot.OneCluster;
 import io.jarnetes.launcher.snapshot.SavedCluster;
@@ -29,6 +28,7 @@ import io.jarnetes.launcher.snapshot.Staging;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.workers.DockerWorkers;
 import io.jarnetes.launcher.workers.WorkerRules;
+import io.jarnetes.os.Platform;
 import io.jarnetes.pki.PkiDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -174,7 +174,7 @@ public final class RunningCluster implements AutoCloseable {
             boolean inLab,
             Progress progress) {
         Ports ports = Ports.choose(options, directory.peerPorts());
-        directory.remember(options, ports, Machine.name());
+        directory.remember(options, ports, Platform.current().hostName());
         CommandLines lines =
                 new CommandLines(options, ports, directory.path(), directory.identity());
         return new RunningCluster(directory, lines, options, workers, inLab, progress);

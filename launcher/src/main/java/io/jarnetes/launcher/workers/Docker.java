@@ -4,6 +4,7 @@ import io.jarnetes.base.output.Sentence;
 import io.jarnetes.inspect.TemporaryFolder;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
+import io.jarnetes.os.Platform;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -34,7 +35,8 @@ public record Docker(String program) {
     record Result(boolean ok, String out, String err) {}
 
     ProcessBuilder command(List<String> args) {
-        return new ProcessBuilder(Stream.concat(Stream.of(program), args.stream()).toList());
+        return Platform.current()
+                .process(Stream.concat(Stream.of(program), args.stream()).toList());
     }
 
     /** The output of a command that must succeed. */

@@ -1,8 +1,6 @@
 package io.jarnetes.base;
 
 import io.jarnetes.os.Platform;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 
 /** The platform by Go's names, which upstream's programs print and scripts look for. */
 public final class GoPlatform {
@@ -23,14 +21,5 @@ public final class GoPlatform {
                     default -> machine;
                 };
         return platform.name() + "/" + arch;
-    }
-
-    /** The name of this machine; localhost if it doesn't resolve. */
-    public static String hostName() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            return "localhost";
-        }
     }
 }

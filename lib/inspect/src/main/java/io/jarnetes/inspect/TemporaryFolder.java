@@ -3,6 +3,7 @@ package io.jarnetes.inspect;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.os.Folders;
 import io.jarnetes.os.Platform;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ public final class TemporaryFolder implements AutoCloseable {
     /** The folder lies in TMPDIR, which Java itself ignores, or else in the system's place. */
     public TemporaryFolder(Map<String, String> env) {
         String named = env.getOrDefault("TMPDIR", "");
-        boolean usable = !named.isEmpty() && Files.isDirectory(Path.of(named));
+        boolean usable = !named.isEmpty() && new File(named).isDirectory();
         dir =
                 Path.of(usable ? named : System.getProperty("java.io.tmpdir"))
                         .resolve("jarnetes-" + UUID.randomUUID())

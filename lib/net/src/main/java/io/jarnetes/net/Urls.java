@@ -1,7 +1,9 @@
 package io.jarnetes.net;
 
+import java.io.File;
 import java.net.URI;
 import java.net.URL;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -61,6 +63,14 @@ public final class Urls {
 
     public static boolean isHttps(URI url) {
         return "https".equalsIgnoreCase(url.getScheme());
+    }
+
+    /**
+     * The file that the path of a {@code unix:} URL names. Unlike {@link Path#of}, {@link File}
+     * drops the slash before a Windows drive, as in {@code unix:///C:/etcd.sock}.
+     */
+    public static Path socketFile(String path) {
+        return new File(path).toPath();
     }
 
     /** Path and query for the request line. */

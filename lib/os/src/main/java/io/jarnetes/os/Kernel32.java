@@ -25,6 +25,8 @@ final class Kernel32 {
     private static final int CURRENT_PROCESS = -1;
     private static final int IDLE_PRIORITY_CLASS = 0x40;
     private static final int ENABLE_ECHO_INPUT = 4;
+    private static final int PHYSICAL_DNS_HOSTNAME = 5;
+    private static final int HOST_NAME_CHARS = 256;
 
     /** CONSOLE_SCREEN_BUFFER_INFO has eleven shorts; these are the window's edges. */
     private static final int INFO_SHORTS = 11;
@@ -35,15 +37,20 @@ final class Kernel32 {
     /** One signature for all, as in {@link Libc}. */
     private static final MethodHandle CALL =
             Linker.nativeLinker()
-                    .downcallHandle(FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG));
+                    .downcallHandle(
+                            FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG));
 
     private Kernel32() {}
 
     private static long call(String library, String name, long first, long second) {
+        return call(library, name, first, second, 0);
+    }
+
+    private static long call(String library, String name, long first, long second, long third) {
         MemorySegment function =
                 SymbolLookup.libraryLookup(library, Arena.global()).findOrThrow(name);
         try {
-            return (long) CALL.invokeExact(function, first, second);
+            return (long) CALL.invokeExact(function, first, second, third);
         } catch (Throwable e) {
             throw new IllegalStateException("can't call " + name, e);
         }
@@ -75,6 +82,21 @@ final class Kernel32 {
     static boolean isConsole(int standard) {
         try (Arena arena = Arena.ofConfined()) {
             return console("GetConsoleMode", standard, arena.allocate(JAVA_INT).address());
+        }
+    }
+
+    static String hostName() {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment name = arena.allocate(JAVA_SHORT, HOST_NAME_CHARS);
+            long size = arena.allocateFrom(JAVA_INT, HOST_NAME_CHARS).address();
+            long known =
+                    call(
+                            "kernel32",
+                            "GetComputerNameExW",
+                            PHYSICAL_DNS_HOSTNAME,
+                            name.address(),
+                            size);
+            return (int) known != 0 ? name.getString(0, StandardCharsets.UTF_16LE) : "localhost";
         }
     }
 

@@ -22,6 +22,7 @@ final class Libc {
     private static final int F_OFD_SETLK = 37;
     private static final short F_WRLCK = 1;
     private static final int FLOCK_STRUCT_BYTES = 32;
+    private static final int HOST_NAME_BYTES = 256;
 
     private static final Linker LINKER = Linker.nativeLinker();
     private static final long ERRNO_OFFSET =
@@ -78,6 +79,14 @@ final class Libc {
 
     static void close(int descriptor) {
         call("close", descriptor, 0, 0);
+    }
+
+    static String hostName() {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment name = arena.allocate(HOST_NAME_BYTES + 1);
+            boolean known = call("gethostname", name.address(), HOST_NAME_BYTES, 0).value == 0;
+            return known ? name.getString(0) : "localhost";
+        }
     }
 
     static void newSession() throws IOException {

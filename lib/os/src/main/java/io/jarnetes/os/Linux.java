@@ -2,6 +2,7 @@ package io.jarnetes.os;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Linux, on any 64-bit processor. */
@@ -12,6 +13,16 @@ final class Linux extends Unix {
     @Override
     public String name() {
         return "linux";
+    }
+
+    /** Reading the file is faster than a process's first call of a C function. */
+    @Override
+    public String hostName() {
+        try {
+            return Files.readAllLines(Path.of("/proc/sys/kernel/hostname")).getFirst();
+        } catch (IOException e) {
+            return super.hostName();
+        }
     }
 
     @Override

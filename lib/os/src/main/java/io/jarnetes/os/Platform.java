@@ -29,6 +29,12 @@ public sealed interface Platform permits Unix, Windows {
     /** Go's name, which upstream's programs print: linux, darwin or windows. */
     String name();
 
+    /** The machine's name, like Go's {@code os.Hostname}. Java's own way would wait for DNS. */
+    String hostName();
+
+    /** Prepares a program that will get exactly these words; the first one is its name. */
+    ProcessBuilder process(List<String> command);
+
     /** Whether containers can share this machine's kernel, as real workers do. */
     boolean runsContainers();
 

@@ -21,6 +21,16 @@ import java.util.stream.Stream;
 abstract sealed class Unix implements Platform permits Linux, MacOs {
 
     @Override
+    public String hostName() {
+        return Libc.hostName();
+    }
+
+    @Override
+    public ProcessBuilder process(List<String> command) {
+        return new ProcessBuilder(command);
+    }
+
+    @Override
     public FileChannel openPrivate(Path file, Set<? extends OpenOption> options)
             throws IOException {
         return FileChannel.open(file, options, mode("rw-------"));

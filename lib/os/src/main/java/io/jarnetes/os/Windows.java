@@ -44,6 +44,16 @@ final class Windows implements Platform {
     }
 
     @Override
+    public String hostName() {
+        return Kernel32.hostName();
+    }
+
+    @Override
+    public ProcessBuilder process(List<String> command) {
+        return new ProcessBuilder(WindowsWords.quoted(command));
+    }
+
+    @Override
     public FileChannel openPrivate(Path file, Set<? extends OpenOption> options)
             throws IOException {
         if (Files.exists(file)) {

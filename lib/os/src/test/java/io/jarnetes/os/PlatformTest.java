@@ -1,5 +1,6 @@
 package io.jarnetes.os;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -127,5 +128,22 @@ class PlatformTest {
         assertThat(new Windows().requestStop(ProcessHandle.current(), dir)).isTrue();
         stopped.await();
         assertThat(dir).isEmptyDirectory();
+    }
+
+    @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    void theHostNameIsThatOfUname() throws IOException {
+        try (var uname = new ProcessBuilder("uname", "-n").start().inputReader(UTF_8)) {
+            assertThat(uname.readLine())
+                    .isEqualTo(new Linux().hostName())
+                    .isEqualTo(new MacOs().hostName());
+        }
+    }
+
+    /** The variable has the name in capitals, cut to 15 characters. */
+    @Test
+    @EnabledOnOs(OS.WINDOWS)
+    void theHostNameIsTheComputersName() {
+        assertThat(new Windows().hostName()).startsWithIgnoringCase(System.getenv("COMPUTERNAME"));
     }
 }

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ final class Manifests {
                     Waiting.awaitReady(client, created, limit);
                 }
             }
-        } catch (IOException | KubernetesClientException e) {
+        } catch (IOException | InvalidPathException | KubernetesClientException e) {
             throw new JarnetesException(
                     "%s can't be loaded: %s".formatted(location, e.getMessage()), e);
         }

@@ -1,6 +1,7 @@
 package io.jarnetes.testing;
 
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
@@ -56,7 +57,8 @@ final class ServerProcess implements AutoCloseable {
      * @throws JarnetesException with its last lines if it ends before that
      */
     static ServerProcess start(List<String> command, Duration limit) {
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        List<String> words = File.separatorChar == '\\' ? WindowsWords.quoted(command) : command;
+        ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
         Map<String, String> env = builder.environment();
         NOT_INHERITED.forEach(env::remove);
         Process process;

@@ -8,9 +8,9 @@ import io.jarnetes.apiserver.server.http.Auditor;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.storage.encryption.Encryption;
 import io.jarnetes.apiserver.server.storage.encryption.ReloadMetrics;
-import io.jarnetes.base.GoPlatform;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.metrics.Metrics;
+import io.jarnetes.os.Platform;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -57,7 +57,8 @@ interface FilesModule {
             return Encryption.none();
         }
         Encryption encryption = read(() -> Encryption.read(file));
-        encryption.measure(new ReloadMetrics(metrics, Identity.name(GoPlatform.hostName()), clock));
+        encryption.measure(
+                new ReloadMetrics(metrics, Identity.name(Platform.current().hostName()), clock));
         return encryption;
     }
 

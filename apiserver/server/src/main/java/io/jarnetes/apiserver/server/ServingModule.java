@@ -28,12 +28,12 @@ import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.printers.Tables;
 import io.jarnetes.apiserver.server.routes.NonResourcePaths;
 import io.jarnetes.apiserver.server.routes.PublicAddress;
-import io.jarnetes.base.GoPlatform;
 import io.jarnetes.base.KubernetesBuild;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.base.metrics.ProcessMetrics;
+import io.jarnetes.os.Platform;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.InstantSource;
@@ -188,7 +188,7 @@ interface ServingModule {
                 network.publishEndpoints(),
                 network.serviceRanges(),
                 network.kubernetesNodePort(),
-                GoPlatform.hostName(),
+                Platform.current().hostName(),
                 () -> files.published(config.authentication().frontProxy()),
                 flowChanges);
     }

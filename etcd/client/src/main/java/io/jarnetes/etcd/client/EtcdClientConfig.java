@@ -1,9 +1,9 @@
 package io.jarnetes.etcd.client;
 
 import io.jarnetes.etcd.rpc.wire.Target;
+import io.jarnetes.net.Urls;
 import io.netty.handler.ssl.SslContext;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,8 @@ public record EtcdClientConfig(
         Target target = Target.parse(endpoint);
         String scheme = (target.unix() ? "unix" : "http") + (target.isSecure(tlsGiven) ? "s" : "");
         if (target.unix()) {
-            return URI.create(scheme + "://" + Path.of(target.address()).toUri().getRawPath());
+            return URI.create(
+                    scheme + "://" + Urls.socketFile(target.address()).toUri().getRawPath());
         }
         return URI.create(
                 target.address().contains("://") ? endpoint : scheme + "://" + target.address());

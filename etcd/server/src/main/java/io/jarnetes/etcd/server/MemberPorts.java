@@ -15,6 +15,7 @@ import io.jarnetes.etcd.server.v3rpc.ClientPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.StandardSocketOptions;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,6 +44,11 @@ final class MemberPorts implements AutoCloseable {
     /** Fails if a port is already in use. Called before anything is written to disk. */
     static void requireFree(EtcdConfig config) throws IOException {
         if (config.options().reusePort()) {
+            try (ServerSocket probe = new ServerSocket()) {
+                if (!probe.supportedOptions().contains(StandardSocketOptions.SO_REUSEPORT)) {
+                    throw new IOException("--socket-reuse-port is not supported on this system");
+                }
+            }
             return;
         }
         List<URI> all = new ArrayList<>(config.urls().listenPeer());

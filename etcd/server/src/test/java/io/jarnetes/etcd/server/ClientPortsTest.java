@@ -25,8 +25,6 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The ways in which clients reach a member. */
@@ -92,10 +90,9 @@ class ClientPortsTest {
     }
 
     @Test
-    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the socket's URL has a path of Unix")
     void ourClientTakesTheEndpointsOfGosClient() throws Exception {
         RunningProgram.Place place = RunningProgram.Place.free(dir);
-        Path socket = dir.resolve("s");
+        String socket = dir.resolve("s").toUri().getPath();
         List<String> flags =
                 place.flags("--listen-client-urls=" + place.client() + ",unix://" + socket);
         try (var _ = RunningProgram.start(Map.of(), flags).awaitReady();

@@ -26,6 +26,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests flags and variables by their effect on a running member. */
@@ -211,6 +214,7 @@ class ProgramOptionsTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there is no SO_REUSEPORT")
     void portsAreSharedWithSoReusePort() throws Exception {
         Place place = Place.free(dir);
         try (ServerSocket other = new ServerSocket()) {
@@ -228,12 +232,26 @@ class ProgramOptionsTest {
     }
 
     @Test
+    @EnabledOnOs(OS.WINDOWS)
+    void soReusePortIsRefusedWhereItDoesNotExist() throws Exception {
+        try (RunningProgram refused =
+                RunningProgram.start(Map.of(), Place.free(dir).flags("--socket-reuse-port"))) {
+            assertThat(refused.awaitEnd()).isEqualTo(1);
+            assertThat(refused.log()).contains("--socket-reuse-port is not supported");
+        }
+    }
+
+    @Test
     void clientsCanUseAUnixSocket() throws Exception {
         Place place = Place.free(dir);
         Path path = dir.resolve("etcd.sock");
         List<String> flags =
                 new java.util.ArrayList<>(
-                        place.flags("--listen-client-urls=" + place.client() + ",unix://" + path));
+                        place.flags(
+                                "--listen-client-urls="
+                                        + place.client()
+                                        + ",unix://"
+                                        + path.toUri().getRawPath()));
         for (int start = 0; start < 2; start++) {
             try (RunningProgram etcd = RunningProgram.start(Map.of(), flags).awaitReady();
                     SocketChannel socket = SocketChannel.open(UnixDomainSocketAddress.of(path))) {

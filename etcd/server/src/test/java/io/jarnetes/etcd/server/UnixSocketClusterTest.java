@@ -21,7 +21,7 @@ class UnixSocketClusterTest {
         var ca = TestPki.authority("ca");
         TestPki.bundle(dir.resolve("ca"), ca);
         TestPki.identity(ca, dir.resolve("cert"), dir.resolve("key"), "localhost");
-        String folder = scheme + "://" + dir + "/";
+        String folder = scheme + "://" + dir.toUri().getRawPath();
         try (var a = start(folder, "a");
                 var b = start(folder, "b")) {
             a.awaitReady();

@@ -3,6 +3,7 @@ package io.jarnetes.base.output;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 
 /** Describes a failure in one line for a person. */
@@ -15,6 +16,8 @@ public final class Sentence {
             case AccessDeniedException e -> e.getFile() + ": permission denied";
             case NoSuchFileException e -> e.getFile() + ": no such file or directory";
             case FileSystemException e -> e.getFile() + ": " + e.getReason();
+            case InvalidPathException e ->
+                    e.getInput() + ": not a valid file name: " + e.getReason();
             case IOException e when e.getMessage() != null -> String.valueOf(e.getMessage());
             default -> withCause(failure);
         };

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,6 +92,7 @@ class CertificateKindsTest {
 
     /** The usual case keeps BoringSSL's speed. */
     @Test
+    @EnabledOnOs(value = OS.LINUX, architectures = "amd64", disabledReason = "needs BoringSSL")
     void ourOwnClientsAreServedByBoringSsl() throws Exception {
         assertThat(ReferenceCountedOpenSslEngine.class)
                 .isAssignableFrom(handshake(identity("usual"), identity("usual")).serverEngine());

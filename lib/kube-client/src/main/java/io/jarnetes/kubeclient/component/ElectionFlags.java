@@ -1,8 +1,8 @@
 package io.jarnetes.kubeclient.component;
 
-import io.jarnetes.base.GoPlatform;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
+import io.jarnetes.os.Platform;
 import io.jarnetes.text.GoDuration;
 import java.io.IOException;
 import java.time.Duration;
@@ -86,7 +86,7 @@ final class ElectionFlags {
                 pick(lockNamespace, file.get("resourceNamespace")),
                 pick(lockName, file.get("resourceName")),
                 identity.get().isEmpty()
-                        ? GoPlatform.hostName() + "_" + UUID.randomUUID()
+                        ? Platform.current().hostName() + "_" + UUID.randomUUID()
                         : identity.get(),
                 lease,
                 deadline,

@@ -1,5 +1,6 @@
 package io.jarnetes.net.dial;
 
+import io.jarnetes.net.Urls;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
+import java.nio.file.InvalidPathException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +92,12 @@ public final class SocketDialer {
 
     /** Connects to a Unix domain socket. */
     public static SocketChannel unix(String path) throws IOException {
-        UnixDomainSocketAddress address = UnixDomainSocketAddress.of(path);
+        UnixDomainSocketAddress address;
+        try {
+            address = UnixDomainSocketAddress.of(Urls.socketFile(path));
+        } catch (InvalidPathException e) {
+            throw new IOException("dial unix " + path + ": " + e.getReason(), e);
+        }
         try {
             return SocketChannel.open(address);
         } catch (IOException e) {

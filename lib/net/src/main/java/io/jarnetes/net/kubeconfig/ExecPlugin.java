@@ -3,9 +3,12 @@ package io.jarnetes.net.kubeconfig;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
+import io.jarnetes.os.Platform;
 import io.jarnetes.text.GoQuote;
 import io.jarnetes.text.pem.TlsException;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.InvalidPathException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,7 +72,7 @@ final class ExecPlugin {
         } catch (YamlException e) {
             // The cause is left out, because it may quote a secret.
             throw new IOException("getting credentials: decoding stdout: neither JSON nor YAML");
-        } catch (IOException | TlsException | DateTimeException e) {
+        } catch (IOException | InvalidPathException | TlsException | DateTimeException e) {
             throw new IOException("getting credentials: " + e.getMessage(), e);
         }
     }
@@ -77,10 +80,10 @@ final class ExecPlugin {
     private Process start(ClusterEntry cluster) throws IOException {
         String command = settings.text("command");
         List<String> words = new ArrayList<>(settings.texts("args"));
-        words.addFirst(
-                command.contains("/") ? settings.folder().resolve(command).toString() : command);
+        boolean isPath = command.contains("/") || command.contains(File.separator);
+        words.addFirst(isPath ? settings.folder().resolve(command).toString() : command);
         ProcessBuilder builder =
-                new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.INHERIT);
+                Platform.current().process(words).redirectError(ProcessBuilder.Redirect.INHERIT);
         for (JsonNode variable : settings.tree().path("env")) {
             builder.environment()
                     .put(Section.text(variable.path("name")), Section.text(variable.path("value")));

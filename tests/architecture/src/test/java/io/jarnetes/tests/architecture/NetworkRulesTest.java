@@ -60,7 +60,7 @@ class NetworkRulesTest {
                     .resideInAPackage("io.jarnetes.net..")
                     .should()
                     .dependOnClassesThat()
-                    .haveNameMatching("io.jarnetes\\.(?!(net|base|text)\\.).*");
+                    .haveNameMatching("io.jarnetes\\.(?!(net|base|text|os)\\.).*");
 
     /** The load generators aren't in the jar, so the rules leave them out. */
     private static ClassesShould noneBut(String... packages) {

@@ -20,17 +20,36 @@ class PlatformRulesTest {
 
     @Test
     void onlyOsAsksForTheSystemsName() throws IOException {
-        List<String> asking = new ArrayList<>();
+        assertThat(sourcesWith("\"os\\.name\"")).containsExactly("Platform.java");
+    }
+
+    @Test
+    void noPathHasACharacterThatWindowsForbids() throws IOException {
+        String call = "(Path\\.of|\\.resolve|\\.resolveSibling)\\(";
+        assertThat(sourcesWith(call + "[^\"();]*\"[^\"\\n]*[*?:<>|]")).isEmpty();
+    }
+
+    @Test
+    void theTestLibraryQuotesLikeOs() throws IOException {
+        String file = "%s/src/main/java/io/jarnetes/%s/WindowsWords.java";
+        String original = Files.readString(Checkout.path(file.formatted("lib/os", "os")));
+        assertThat(Checkout.path(file.formatted("testing/junit", "testing")))
+                .hasContent(original.replace("io.jarnetes.os;", "io.jarnetes.testing;"));
+    }
+
+    private static List<String> sourcesWith(String regex) throws IOException {
+        Pattern pattern = Pattern.compile(regex);
+        List<String> found = new ArrayList<>();
         String modules = Files.readString(Checkout.path("pom.xml"));
         for (MatchResult module : PRODUCT.matcher(modules).results().toList()) {
             try (Stream<Path> all = Files.walk(Checkout.path(module.group(1) + "/src/main"))) {
                 for (Path file : all.filter(each -> each.toString().endsWith(".java")).toList()) {
-                    if (Files.readString(file).contains("\"os.name\"")) {
-                        asking.add(String.valueOf(file.getFileName()));
+                    if (pattern.matcher(Files.readString(file)).find()) {
+                        found.add(String.valueOf(file.getFileName()));
                     }
                 }
             }
         }
-        assertThat(asking).containsExactly("Platform.java");
+        return found;
     }
 }

@@ -11,6 +11,9 @@ import java.util.stream.Stream;
 /** The TLS settings of the server: {@link ProtocolFlags}, and {@code --tls-sni-cert-key}. */
 final class TlsFlags {
 
+    /** A colon, but not that of a Windows drive. */
+    private static final String BEFORE_HOSTS = ":(?![/\\\\])";
+
     private final ProtocolFlags protocol;
     private final Flag<List<String>> named;
 
@@ -34,7 +37,7 @@ final class TlsFlags {
     }
 
     private static String complaint(String text) {
-        String[] parts = text.split(":", 2);
+        String[] parts = text.split(BEFORE_HOSTS, 2);
         if (parts.length == 2 && parts[1].isBlank()) {
             return "empty names list is not allowed";
         }
@@ -49,7 +52,7 @@ final class TlsFlags {
     }
 
     private static ApiServerConfig.NamedCertificate certificate(String text) {
-        String[] parts = text.split(":", 2);
+        String[] parts = text.split(BEFORE_HOSTS, 2);
         String[] files = parts[0].split(",");
         List<String> hosts =
                 parts.length == 1

@@ -24,7 +24,7 @@ public record Address(
     static Address of(URI url) {
         if (url.getScheme().startsWith("unix")) {
             // Like Go's client, expect the file's name in the member's certificate.
-            Path socket = Path.of(url.getPath());
+            Path socket = Urls.socketFile(url.getPath());
             String name = String.valueOf(socket.getFileName());
             return new Address(
                     url.getScheme().equals("unixs"),

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The TLS settings of a client.
@@ -61,14 +60,16 @@ public record Security(
             return Pem.certificates(Path.of(authorities));
         }
         String file = System.getenv("SSL_CERT_FILE");
-        try (Stream<String> files =
-                file == null || file.isEmpty() ? SYSTEM_FILES.stream() : Stream.of(file)) {
-            return files.map(Path::of)
-                    .filter(Files::isReadable)
-                    .findFirst()
-                    .map(Security::readable)
-                    .orElse(List.of());
+        if (file != null && !file.isEmpty()) {
+            return readable(Path.of(file));
         }
+        // Windows has none of these files.
+        return SYSTEM_FILES.stream()
+                .map(Path::of)
+                .filter(Files::isReadable)
+                .findFirst()
+                .map(Security::readable)
+                .orElseGet(Tls::systemAuthorities);
     }
 
     /** Reads a system's list of authorities, without the certificates that Java can't parse. */

@@ -6,7 +6,6 @@ import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
 import io.grpc.stub.ServerCalls;
-import io.jarnetes.base.GoPlatform;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.ClusterGrpc;
@@ -26,6 +25,7 @@ import io.jarnetes.etcd.server.grpc.Traffic;
 import io.jarnetes.etcd.server.http.HttpSite;
 import io.jarnetes.etcd.server.http.SiteService;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
+import io.jarnetes.os.Platform;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -153,7 +153,7 @@ final class GrpcProxy implements AutoCloseable {
     private void list(io.grpc.stub.StreamObserver<MemberListResponse> client) {
         Member self =
                 Member.newBuilder()
-                        .setName(GoPlatform.hostName())
+                        .setName(Platform.current().hostName())
                         .addClientURLs(advertised)
                         .build();
         if (registration == null) {

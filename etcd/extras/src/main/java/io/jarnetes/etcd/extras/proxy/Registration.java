@@ -2,7 +2,6 @@ package io.jarnetes.etcd.extras.proxy;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
-import io.jarnetes.base.GoPlatform;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseGrantRequest;
@@ -15,6 +14,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.Member;
 import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
+import io.jarnetes.os.Platform;
 import io.jarnetes.text.JsonQuote;
 import io.netty.channel.EventLoopGroup;
 import java.util.ArrayList;
@@ -109,7 +109,7 @@ final class Registration implements AutoCloseable {
 
     private CompletableFuture<Object> put() {
         StringBuilder name = new StringBuilder("{\"name\":");
-        JsonQuote.append(name, GoPlatform.hostName());
+        JsonQuote.append(name, Platform.current().hostName());
         StringBuilder value = new StringBuilder("{\"Op\":0,\"Addr\":");
         JsonQuote.append(value, address);
         JsonQuote.append(value.append(",\"Metadata\":"), name.append('}').toString());

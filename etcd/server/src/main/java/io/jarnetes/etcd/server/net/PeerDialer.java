@@ -12,6 +12,7 @@ import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import java.net.URI;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -88,7 +89,13 @@ public final class PeerDialer {
                     setUp.accept(channel);
                     return channel;
                 });
-        Path file = Path.of(url.getAuthority());
+        Path file;
+        try {
+            file = Urls.socketFile(url.getAuthority());
+        } catch (InvalidPathException e) {
+            // Windows allows no colon in a name. Such a peer is only unreachable.
+            return CompletableFuture.failedFuture(e);
+        }
         loop.execute(() ->
                 UnixDialer.dial(loop, file, channel -> {})
                         .whenComplete((channel, failure) -> {

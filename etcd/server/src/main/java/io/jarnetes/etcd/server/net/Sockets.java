@@ -50,8 +50,12 @@ public final class Sockets {
      * a:1} in the current directory.
      */
     public static Path path(URI url) {
+        return Urls.socketFile(fileName(url));
+    }
+
+    private static String fileName(URI url) {
         String authority = url.getRawAuthority() == null ? "" : url.getRawAuthority();
-        return Path.of(authority + url.getPath());
+        return authority + url.getPath();
     }
 
     /**
@@ -62,13 +66,13 @@ public final class Sockets {
         if (!isUnix(url) || url.isOpaque() || url.getRawPath().isEmpty()) {
             return url;
         }
-        String file = URLEncoder.encode(path(url).toString(), StandardCharsets.UTF_8);
+        String file = URLEncoder.encode(fileName(url), StandardCharsets.UTF_8);
         return URI.create(url.getScheme() + "://" + file.replace("+", "%20"));
     }
 
     /** How logs name the address of a listen URL. */
     public static String text(URI url) {
-        return isUnix(url) ? path(url).toString() : url.getAuthority();
+        return isUnix(url) ? fileName(url) : url.getAuthority();
     }
 
     /** The address of a listen URL. Like upstream, allows IP addresses and localhost. */

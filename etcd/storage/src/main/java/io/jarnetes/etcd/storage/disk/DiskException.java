@@ -18,4 +18,8 @@ public class DiskException extends RuntimeException {
     public DiskException(Path path, String message) {
         super(path + ": " + message);
     }
+
+    DiskException(String message) {
+        super(message);
+    }
 }

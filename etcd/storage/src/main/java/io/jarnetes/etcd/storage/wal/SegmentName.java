@@ -52,7 +52,8 @@ record SegmentName(long sequence, long index) {
         }
         if (first < 0) {
             throw new MissingFileException(
-                    directory.resolve("*.wal"),
+                    directory,
+                    "*.wal",
                     all.isEmpty()
                             ? "the directory contains no segment of a log"
                             : "no segment contains entry "

@@ -1,6 +1,7 @@
 package io.jarnetes.etcd.ctl.etcdctl.session;
 
 import io.jarnetes.etcd.ctl.text.Bytes;
+import io.jarnetes.os.Platform;
 import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -33,7 +34,8 @@ public record ChildExit(int status, String problem) {
                         all.putAll(env);
                     });
         }
-        ProcessBuilder builder = new ProcessBuilder(words.stream().map(Bytes::text).toList());
+        ProcessBuilder builder =
+                Platform.current().process(words.stream().map(Bytes::text).toList());
         restore(builder.environment());
         env.forEach((name, value) -> builder.environment().put(name, Bytes.text(value)));
         if (standard) {
