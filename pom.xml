@@ -153,6 +153,16 @@
       </dependencies>
     </profile>
     <profile>
+      <!-- Only for JDKs that are known to accept these flags. -->
+      <id>tuned-tests</id>
+      <activation>
+        <jdk>[25,28)</jdk>
+      </activation>
+      <properties>
+        <test.tuning>-XX:TieredStopAtLevel=${test.tiers} -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -Xms512m</test.tuning>
+      </properties>
+    </profile>
+    <profile>
       <!-- The second tier: every test with a tag. hack/test gets the programs that they need. -->
       <id>integration</id>
       <properties>
@@ -212,6 +222,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
     <argLine/>
+    <test.tuning/>
     <!-- Most tests end before a better compiler pays; whole simulations don't. -->
     <test.tiers>1</test.tiers>
     <!-- The first tier. Tests with random inputs are in both tiers, with different seeds. -->
@@ -224,7 +235,7 @@
       examples have no logger, and needn't be told so.
     -->
     <test.jvm>
-      -XX:TieredStopAtLevel=${test.tiers} -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -Xms512m
+      ${test.tuning}
       --enable-native-access=ALL-UNNAMED
       -Djunit.jupiter.execution.timeout.default=15m
       -Djunit.jupiter.execution.timeout.threaddump.enabled=true
@@ -731,6 +742,10 @@
                   <version>[25,)</version>
                   <message>Jarnetes is built with JDK 25 or newer: set JAVA_HOME, or call hack/run or hack/test, which find it.</message>
                 </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.8,)</version>
+                  <message>Jarnetes is built with Maven 3.8 or newer: call hack/run or hack/test, which get it.</message>
+                </requireMavenVersion>
                 <dependencyConvergence/>
                 <bannedDependencies>
                   <excludes>

@@ -218,8 +218,8 @@
             <configuration>
               <executable>${java.home}/bin/java</executable>
               <arguments>
+                <argument>-XX:+IgnoreUnrecognizedVMOptions</argument>
                 <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-XX:+UseSerialGC</argument>
                 <argument>${project.basedir}/src/build/PrepareClasses.java</argument>
                 <argument>${project.build.directory}/shaded.jar</argument>
                 <argument>${project.build.directory}/jarnetes.jar</argument>

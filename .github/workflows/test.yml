@@ -20,6 +20,9 @@ jobs:
       fail-fast: false
       matrix:
         runner: [ubuntu-24.04, macos-15, windows-2025]
+        java: [25]
+        include:
+          - {runner: ubuntu-24.04, java: 27}
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 60
     steps:
@@ -29,12 +32,12 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 25
+          java-version: ${{ matrix.java }}
       - run: mvn --batch-mode --fail-at-end verify
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
-          name: first-tier-reports-${{ matrix.runner }}
+          name: first-tier-reports-${{ matrix.runner }}-${{ matrix.java }}
           path: '**/target/*-reports'
 
   test:

@@ -5,15 +5,18 @@ import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.Stream;
 
 /**
  * Finds the first Java that can run the jar: the system property {@code jarnetes.java.home}, the
  * environment variables {@code JARNETES_JAVA_HOME} and {@code JAVA_HOME}, the Java of the tests,
- * the usual folders of all systems, the PATH. {@code hack/lib/java} has the same list.
+ * and then the oldest one in the usual folders, among the downloads of {@code hack/run} or on the
+ * PATH. {@code hack/lib/java} has the same list.
  *
  * @param root the root of the file system, below which the usual folders are searched
  */
@@ -27,6 +30,7 @@ record JavaFinder(Properties properties, Map<String, String> env, Path root) {
     private static final List<String> FOLDERS =
             List.of(
                     "usr/lib/jvm",
+                    "usr/lib64/jvm",
                     "opt/java",
                     "opt",
                     MAC_FOLDER,
@@ -56,17 +60,25 @@ record JavaFinder(Properties properties, Map<String, String> env, Path root) {
                                     "%s is set to %s, where there is no Java %d or newer"
                                             .formatted(name, setting, NEEDED)));
         }
-        for (Path installation : installations()) {
-            for (String layout : LAYOUTS) {
-                Optional<Path> java = newEnough(installation.resolve(layout));
-                if (java.isPresent()) {
-                    return java.get();
-                }
-            }
-        }
-        throw new JarnetesException(
-                "%s needs Java %d or newer, and none was found: install one and set %s to its folder; the tests can keep their own Java"
-                        .formatted(jar, NEEDED, VARIABLE));
+        Stream<Path> chosen =
+                Stream.of(variable("JAVA_HOME"), property("java.home")).flatMap(Optional::stream);
+        // The programs are tuned for the oldest Java that can run them.
+        return suitableHomes(chosen)
+                .findFirst()
+                .or(() ->
+                        suitableHomes(installations().stream())
+                                .min(Comparator.comparingInt(JavaFinder::feature)))
+                .flatMap(JavaFinder::program)
+                .orElseThrow(() ->
+                        new JarnetesException(
+                                "%s needs Java %d or newer, and none was found: install one and set %s to its folder; the tests can keep their own Java"
+                                        .formatted(jar, NEEDED, VARIABLE)));
+    }
+
+    private static Stream<Path> suitableHomes(Stream<Path> installations) {
+        return installations
+                .flatMap(installation -> LAYOUTS.stream().map(installation::resolve))
+                .filter(home -> newEnough(home).isPresent());
     }
 
     private List<Path> installations() {
@@ -76,10 +88,12 @@ record JavaFinder(Properties properties, Map<String, String> env, Path root) {
         variable("SDKMAN_DIR").ifPresent(sdkman -> folders.add(sdkman.resolve("candidates/java")));
         // Each vendor has a folder there.
         variable("ProgramFiles").map(Folders::below).ifPresent(folders::addAll);
+        variable("XDG_CACHE_HOME")
+                .filter(Path::isAbsolute)
+                .or(() -> property("user.home").map(home -> home.resolve(".cache")))
+                .ifPresent(caches -> folders.add(caches.resolve("jarnetes/toolchain")));
 
         List<Path> found = new ArrayList<>();
-        variable("JAVA_HOME").ifPresent(found::add);
-        property("java.home").ifPresent(found::add);
         folders.forEach(folder -> found.addAll(Folders.below(folder)));
         found.addAll(Folders.installedOnPath(env, "java"));
         return found;

@@ -236,17 +236,20 @@ class RuntimeFinderTest {
     @ValueSource(
             strings = {
                 "me/.jdks/temurin-25",
+                "me/.cache/jarnetes/toolchain/jdk-25",
+                "me/.cache/jarnetes/toolchain/jdk-25/Contents/Home",
                 "me/.sdkman/candidates/java/25-tem",
                 "me/Library/Java/JavaVirtualMachines/25/Contents/Home",
                 "opt/homebrew/opt/openjdk/libexec/openjdk.jdk/Contents/Home",
                 "Program Files/Eclipse Adoptium/jdk-25",
                 "on the path"
             })
-    void anInstalledJavaIsFound(String home) throws IOException {
+    void anInstalledJava25IsPreferredToANewerOne(String home) throws IOException {
         env.put("JARNETES_RUNTIME", file("jarnetes.jar").toString());
         properties.setProperty("user.home", root.resolve("me").toString());
         env.put("PROGRAMFILES", root.resolve("Program Files").toString());
         env.put("Path", root.resolve("on the path/bin").toString());
+        java("usr/lib/jvm/newer", "27");
         Path java = java(home, "25");
         Path exe = Files.move(java, java.resolveSibling("java.exe"));
         assertThat(find().java().toRealPath()).isEqualTo(exe.toRealPath());

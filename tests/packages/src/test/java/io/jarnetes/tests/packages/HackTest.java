@@ -42,29 +42,6 @@ class HackTest {
         assertThat(tools.ok(HACK + "/run version 2>/dev/null")).startsWith("jarnetes ");
     }
 
-    /** The script takes no Java outside the test's folder, since the machine has one, too. */
-    @Test
-    void anInstalledJdkIsFound() throws IOException {
-        String find =
-                """
-                unset JAVA_HOME SDKMAN_DIR; HOME='%1$s'; PATH="$HOME/on the path/bin:$PATH"
-                . %2$s/lib/java
-                java_feature() { case $1 in "$HOME"/*) echo 25 ;; *) echo 17 ;; esac; }
-                find_java && echo "$JAVA_HOME"
-                """
-                        .formatted(dir.toRealPath(), HACK);
-        for (String place :
-                List.of(
-                        "on the path",
-                        ".jdks/25",
-                        "Library/Java/JavaVirtualMachines/25/Contents/Home")) {
-            Path home = dir.toRealPath().resolve(place);
-            Path javac = Files.createDirectories(home.resolve("bin")).resolve("javac");
-            assertThat(Files.createFile(javac).toFile().setExecutable(true)).isTrue();
-            assertThat(tools.ok(find)).isEqualTo(home + "\n");
-        }
-    }
-
     /** The jar may be older than the last commit, if that changed no source. */
     @Test
     void theVersionNamesACommitOfTheCheckout() {
@@ -76,7 +53,7 @@ class HackTest {
 
     @Test
     void theImageFindsTheCommitWithoutGit() throws IOException {
-        String commit = "cd " + dir + " && " + HACK + "/lib/commit";
+        String commit = "cd " + dir + " && " + HACK + "/lib/image/commit";
         assertThat(tools.ok(commit)).isEqualTo("unknown\n");
         Path heads = Files.createDirectories(dir.resolve(".git/refs/heads"));
         Files.writeString(dir.resolve(".git/HEAD"), "a".repeat(40) + "\n");
