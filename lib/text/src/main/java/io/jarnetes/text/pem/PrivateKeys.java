@@ -69,7 +69,8 @@ final class PrivateKeys {
         try {
             return KeyFactory.getInstance(algorithm)
                     .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            // Java 27 throws the latter for a damaged EC key.
             throw new IllegalArgumentException("it isn't a valid " + algorithm + " key", e);
         }
     }
