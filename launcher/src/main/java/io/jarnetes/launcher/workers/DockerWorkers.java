@@ -65,7 +65,12 @@ public final class DockerWorkers {
                 .forEach(name -> docker.run("rm", "--force", name));
         image =
                 asked.image().isEmpty()
-                        ? WorkerImage.provide(docker, DataDirectory.logs(dataDir), progress, stop)
+                        ? WorkerImage.provide(
+                                docker,
+                                System.getenv().getOrDefault("JARNETES_IMAGE", ""),
+                                DataDirectory.logs(dataDir),
+                                progress,
+                                stop)
                         : asked.image();
         if (docker.inspect("image", image, "{{.Id}}").isEmpty()) {
             throw new UserException(

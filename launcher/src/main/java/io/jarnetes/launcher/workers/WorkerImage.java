@@ -41,27 +41,42 @@ final class WorkerImage {
         }
     }
 
-    /** Builds the image unless the engine has it, and returns its name. */
+    /**
+     * Builds or pulls the image unless the engine has it, and returns its name.
+     *
+     * @param prebuilt the value of {@code JARNETES_IMAGE}; if it is empty, the image is built
+     */
     static String provide(
-            Docker docker, Path logs, Progress progress, CompletableFuture<Void> stop) {
+            Docker docker,
+            String prebuilt,
+            Path logs,
+            Progress progress,
+            CompletableFuture<Void> stop) {
+        boolean builds = prebuilt.isEmpty();
         try {
             WorkerImage image = new WorkerImage();
-            if (docker.inspect("image", image.name(), "{{.Id}}").isEmpty()) {
-                Path log = Files.createDirectories(logs).resolve("worker-image.log");
-                progress.notice(
-                        "building the image %s, which takes a few minutes, once; its log is %s"
-                                .formatted(image.name(), log));
-                image.build(
-                        docker,
-                        log,
-                        () -> {
-                            progress.waiting("the worker image");
-                            return stop.isDone();
-                        });
+            String name = builds ? image.name() : prebuilt + "-worker";
+            if (docker.inspect("image", name, "{{.Id}}").isPresent()) {
+                return name;
             }
-            return image.name();
+            Path log = Files.createDirectories(logs).resolve("worker-image.log");
+            progress.notice(
+                    "%s the image %s, which takes a few minutes, once; its log is %s"
+                            .formatted(builds ? "building" : "pulling", name, log));
+            BooleanSupplier stopped =
+                    () -> {
+                        progress.waiting("the worker image");
+                        return stop.isDone();
+                    };
+            if (builds) {
+                image.build(docker, log, stopped);
+            } else {
+                run(docker.command(List.of("pull", "--", name)), log, stopped);
+            }
+            return name;
         } catch (IOException | URISyntaxException e) {
-            throw new UserException("the worker image wasn't built: " + Sentence.of(e), e);
+            String failure = builds ? "wasn't built" : "for JARNETES_IMAGE wasn't pulled";
+            throw new UserException("the worker image " + failure + ": " + Sentence.of(e), e);
         }
     }
 
@@ -100,16 +115,21 @@ final class WorkerImage {
             if (!System.getenv().getOrDefault("JARNETES_WORKER_PROGRAMS", "").isEmpty()) {
                 build.environment().putIfAbsent("DOCKER_BUILDKIT", "1");
             }
-            Process process =
-                    Docker.start(build.redirectErrorStream(true).redirectOutput(log.toFile()));
-            if (!Docker.await(process, stopped)) {
-                throw new IOException("the build was stopped");
-            }
-            if (process.exitValue() != 0) {
-                String end = Docker.end(log.toFile());
-                throw new IOException(
-                        end.substring(end.lastIndexOf('\n') + 1).strip() + "; see " + log);
-            }
+            run(build, log, stopped);
+        }
+    }
+
+    private static void run(ProcessBuilder command, Path log, BooleanSupplier stopped)
+            throws IOException {
+        Process process =
+                Docker.start(command.redirectErrorStream(true).redirectOutput(log.toFile()));
+        if (!Docker.await(process, stopped)) {
+            throw new IOException("the start was stopped");
+        }
+        if (process.exitValue() != 0) {
+            String end = Docker.end(log.toFile());
+            throw new IOException(
+                    end.substring(end.lastIndexOf('\n') + 1).strip() + "; see " + log);
         }
     }
 

@@ -50,6 +50,19 @@ class DockerRefusalTest {
                 .hasMessageContaining("there is no command `docker`");
     }
 
+    private String prebuilt(String cases) throws IOException {
+        return WorkerImage.provide(
+                docker(cases), "us/j:1", dir, Progress.silent(), new CompletableFuture<>());
+    }
+
+    @Test
+    void aPrebuiltImageIsPulledIfMissingAndNeverBuilt() throws IOException {
+        assertThat(prebuilt("image*us/j:1-worker) ;; *) exit 1")).isEqualTo("us/j:1-worker");
+        assertThat(prebuilt("pull*us/j:1-worker) ;; *) exit 1")).isEqualTo("us/j:1-worker");
+        assertThatThrownBy(() -> prebuilt("build*) ;; *) echo denied; exit 1"))
+                .hasMessageContaining("JARNETES_IMAGE wasn't pulled: denied");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
