@@ -3,9 +3,12 @@ package io.jarnetes.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.text.UserException;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -150,6 +153,17 @@ class RegistryCommandTest extends WithEtcd {
         Files.writeString(keys, Files.readString(keys).replace("AAAA", "BBBB"));
         assertThatThrownBy(() -> registry("get secret/token", flag))
                 .hasMessageEndingWith("is the wrong key");
+    }
+
+    @Test
+    void keysAreFoundBesideAnyFileOfKubeconfig() throws Exception {
+        withKeys();
+        Path pki = Files.createDirectory(dir.resolve("second"));
+        Files.copy(dir.resolve("keys.yaml"), pki.resolve("encryption-config.yaml"));
+        String files = dir.resolve("config") + File.pathSeparator + pki.resolve("config");
+        String[] words = {"get", "secret/token", "--snapshot", snapshot};
+        assertThat(Commands.run(new RegistryCommand(), Map.of("KUBECONFIG", files), words).output())
+                .contains("kind: Secret");
     }
 
     @Test

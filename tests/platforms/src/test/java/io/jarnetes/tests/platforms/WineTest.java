@@ -95,6 +95,28 @@ class WineTest {
     }
 
     @Test
+    void aCommandGetsItsWordsAsTyped() {
+        String word = "{.data}{\" \"}{\"\\n\"}\\";
+        laptop.serve(
+                "locks",
+                "/bundle/bin/jarnetes etcd --data-dir locks",
+                "ready to serve client requests");
+        try {
+            assertThat(
+                            laptop.ok(
+                                            """
+                                            jarnetes etcdctl --dial-timeout 120s --command-timeout 120s lock a -- \\
+                                              /wine/java/bin/java.exe '-Dword=%s' -XshowSettings:properties -version
+                                            """
+                                                    .formatted(word))
+                                    .lines())
+                    .contains("    word = " + word);
+        } finally {
+            laptop.kill("locks");
+        }
+    }
+
+    @Test
     void theLibraryForJavaTestsWorks() {
         String classPath =
                 CLASS_PATH.stream()

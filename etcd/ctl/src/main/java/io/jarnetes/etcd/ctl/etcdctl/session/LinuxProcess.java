@@ -4,6 +4,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.jarnetes.os.Platform;
 import java.io.File;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -52,7 +53,7 @@ final class LinuxProcess {
     }
 
     static boolean isAvailable() {
-        return Files.isReadable(ENVIRONMENT);
+        return Platform.current().name().equals("linux") && Files.isReadable(ENVIRONMENT);
     }
 
     /**
