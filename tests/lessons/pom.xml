@@ -10,7 +10,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>tests-lessons</artifactId>
-  <description>The lessons, without containers.</description>
+  <description>The lessons and guides, without containers.</description>
 
   <dependencies>
     <dependency>

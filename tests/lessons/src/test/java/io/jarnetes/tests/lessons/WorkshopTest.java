@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The lab of the README, command by command, with the real kubectl and etcdctl. */
+/** What a workshop tries beyond the README's lab, with upstream's kubectl and etcdctl. */
 @Tag("lessons")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("NullAway.Init") // set before all tests
@@ -45,14 +45,7 @@ class WorkshopTest {
     @Test
     @Order(1)
     void theClusterIntroducesItself() {
-        assertThat(tools.ok("kubectl cluster-info"))
-                .contains("Kubernetes control plane")
-                .contains("is running at");
         assertThat(tools.ok("kubectl get all -A")).contains("service/kubernetes");
-        assertThat(tools.ok("kubectl get nodes"))
-                .contains("node-0")
-                .contains("node-1")
-                .contains("Ready");
         assertThat(tools.ok("kubectl get lease -A"))
                 .contains("kube-scheduler", "kube-controller-manager");
         assertThat(tools.ok("kubectl get --raw '/readyz?verbose'"))
@@ -73,8 +66,6 @@ class WorkshopTest {
                         "kubectl -n workshop get pods -o wide --no-headers",
                         text -> text.lines().filter(line -> line.contains("Running")).count() == 3);
         assertThat(pods).contains("node-0").contains("node-1");
-        assertThat(tools.ok("kubectl -n workshop get deploy,rs,pods -o wide"))
-                .contains("deployment.apps/nginx", "replicaset.apps/nginx-", "3/3", "1/1");
     }
 
     @Test
@@ -119,20 +110,6 @@ class WorkshopTest {
 
     @Test
     @Order(6)
-    void secretsAreEncryptedAtRest() {
-        tools.ok("kubectl -n workshop create secret generic s --from-literal=password=hunter2");
-        assertThat(
-                        tools.ok(
-                                "etcdctl get /registry/secrets/workshop/s --print-value-only | head -c 30 | tr -d '\\0'"))
-                .startsWith("k8s:enc:aescbc:v1:key1:");
-        assertThat(
-                        tools.ok(
-                                "kubectl -n workshop get secret s -o jsonpath={.data.password} | base64 -d"))
-                .isEqualTo("hunter2");
-    }
-
-    @Test
-    @Order(7)
     void etcdRefusesTheClustersCertificates() {
         // etcd doesn't accept certificates of the cluster's authority, not even the
         // administrator's.
@@ -145,7 +122,7 @@ class WorkshopTest {
     }
 
     @Test
-    @Order(8)
+    @Order(7)
     void nobodyButTheAdministratorIsBoundToClusterAdmin() {
         String bindings =
                 tools.ok(
@@ -166,7 +143,7 @@ class WorkshopTest {
     }
 
     @Test
-    @Order(9)
+    @Order(8)
     void aNamespaceTakesEverythingWithIt() {
         tools.ok("kubectl delete namespace workshop --timeout=50s");
         assertThat(tools.ok("etcdctl get /registry --prefix --keys-only"))

@@ -1,6 +1,6 @@
 /**
- * Plays the lessons of {@code docs/labs} without containers, and compares the output with the
- * pages.
+ * Plays the lessons of {@code docs/labs} and the guides without containers, and compares the output
+ * with the pages.
  */
 @NullMarked
 package io.jarnetes.tests.lessons;

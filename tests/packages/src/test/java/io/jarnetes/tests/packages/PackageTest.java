@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Tools;
+import io.jarnetes.tests.support.labs.Guide;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,9 +27,9 @@ class PackageTest {
 
     @Test
     void itRunsWithoutJavaFromAnyFolder() throws IOException {
-        Path file = dir.resolve("package.tar.gz");
+        Path file = dir.resolve("jarnetes.tar.gz");
         Tools tools = Tools.ofEnv("export JARNETES_TEST=1").patient();
-        assertThat(tools.ok(HACK + "/package " + file)).startsWith(file + ": unpack it anywhere");
+        typeAsInTheGuide(tools, "hack/package jarnetes.tar.gz");
         Path folder = Files.createDirectories(dir.resolve("my tools"));
         // With -m the files lose their dates, as in many copies.
         tools.ok("tar -xmzf " + file + " -C '" + folder + "' --strip-components=1");
@@ -57,8 +58,7 @@ class PackageTest {
         Tools tools = Tools.ofEnv("export JARNETES_TEST=1").patient();
         Path file = dir.resolve("jarnetes.deb");
         Path root = dir.resolve("root");
-        assertThat(tools.ok(HACK + "/package --debian " + file))
-                .endsWith("then systemctl start jarnetes\n");
+        typeAsInTheGuide(tools, "hack/package --debian jarnetes.deb");
         tools.ok("dpkg-deb --extract " + file + " " + root);
         assertThat(tools.ok("env -i PATH=/usr/bin:/bin " + root + "/usr/bin/jarnetes version"))
                 .startsWith("jarnetes ");
@@ -74,6 +74,11 @@ class PackageTest {
                         assertThat(purge).containsPattern(" " + name + "[ ;]");
                     });
         }
+    }
+
+    private void typeAsInTheGuide(Tools tools, String command) throws IOException {
+        String printed = tools.ok("cd %s && %s/%s".formatted(dir, Checkout.root(), command));
+        Guide.INSTALL.assertShows(command, printed);
     }
 
     /** The program that a unit starts, as an absolute path. */

@@ -3,11 +3,9 @@ package io.jarnetes.tests.platforms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.labs.Guide;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** What must work on every platform. The data directory has a space and non-Latin letters. */
@@ -63,20 +61,13 @@ record Workshop(Laptop laptop) {
 
     /** The README's commands, as they stand there. */
     void firstLab() throws IOException {
-        List<String> commands =
-                Files.readString(Checkout.path("README.md"))
-                        .lines()
-                        .dropWhile(line -> !line.equals("## A first lab"))
-                        .dropWhile(line -> !line.startsWith("kubectl"))
-                        .takeWhile(line -> !line.equals("```"))
-                        .map(line -> line.replace("hack/run", "jarnetes"))
-                        .toList();
         String script =
-                String.join("\n", commands)
+                String.join("\n", Guide.README.commands("A first lab"))
+                        .replace("hack/run", "jarnetes")
                         .replace(" registry ", " registry --data-dir " + DATA + " ");
         assertThat(ok(script))
                 .contains(
-                        "node-1",
+                        "Running",
                         "deployment.apps/nginx",
                         "https://127.0.0.1:32379",
                         "/registry/deployments/workshop/nginx",

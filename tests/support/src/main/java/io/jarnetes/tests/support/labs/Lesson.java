@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A page of {@code docs/labs}: text and {@code console} blocks. In these, a command follows {@code
- * $ }, its further lines follow {@code > }, and its output comes after it.
+ * A page of {@code docs/labs}, or a {@link Guide}: text and {@code console} blocks. In these, a
+ * command follows {@code $ }, its further lines follow {@code > } or a backslash, and its output
+ * comes after it.
  */
 public final class Lesson {
 
@@ -148,8 +149,8 @@ public final class Lesson {
             } else if (inside && line.startsWith(PROMPT)) {
                 StringBuilder command = new StringBuilder(line.substring(PROMPT.length()));
                 int next = i + 1;
-                while (lines.get(next).startsWith(MORE)) {
-                    command.append('\n').append(lines.get(next).substring(MORE.length()));
+                while (lines.get(next).startsWith(MORE) || lines.get(next - 1).endsWith("\\")) {
+                    command.append('\n').append(lines.get(next).replaceFirst("^" + MORE, ""));
                     next++;
                 }
                 steps.add(new Step(i, next - i, command.toString(), new ArrayList<>()));

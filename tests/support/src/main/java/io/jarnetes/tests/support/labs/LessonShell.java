@@ -67,7 +67,7 @@ public final class LessonShell {
                 Bundle.find()
                         .map(bundle -> link.formatted(programs, bundle.folder()))
                         .orElse(hack + "/install " + programs);
-        Tools.of(Map.of()).patient().ok(command);
+        Tools.of(Map.of("JARNETES_TRAINING", "off")).patient().ok(command);
     }
 
     String port(String onThePage) {
@@ -92,6 +92,26 @@ public final class LessonShell {
             List<String> commands, Path programs, Map<String, String> variables)
             throws IOException {
         return run(replaced(script(commands), ports), commands, "", programs, variables);
+    }
+
+    /**
+     * Like {@link #type}, in namespaces where all ports are free and nothing else is reachable.
+     * Detached processes end with the shell too.
+     *
+     * @param network the machine's address with a prefix length; all of that network is local
+     */
+    public List<List<String>> typeIsolated(
+            String network, List<String> commands, Path programs, Map<String, String> variables)
+            throws IOException {
+        // The `exit` keeps bash as process 1, which reaps the detached processes.
+        String prefix =
+                """
+                unshare --map-root-user --net --pid --fork --kill-child --mount-proc bash -ec '
+                  PATH=$PATH:/usr/sbin:/sbin; ip link set lo up; ip address add %s dev lo
+                  "$@"; exit' bash\
+                """
+                        .formatted(network);
+        return run(replaced(script(commands), ports), commands, prefix, programs, variables);
     }
 
     /** Like {@link #type}, for a student who begins at the top of their clone. */
@@ -129,7 +149,7 @@ public final class LessonShell {
 
     /**
      * @param commands those in the text
-     * @param prefix words before the shell's own, to run it as another user
+     * @param prefix words before the shell's own, to run it as another user or in namespaces
      */
     private List<List<String>> run(
             String text,
@@ -142,6 +162,7 @@ public final class LessonShell {
         Files.writeString(script, "trap 'kill -KILL 0' EXIT\n" + text);
         // The shell must not find any other etcd or control plane than those that a page starts.
         Map<String, String> env = new HashMap<>(variables);
+        env.put("JARNETES_TRAINING", "off");
         env.put("HOME", folder.toString());
         env.put("KUBECONFIG", folder.resolve("none").toString());
         env.put("ETCDCTL_ENDPOINTS", "http://127.0.0.1:" + port("2379"));

@@ -15,6 +15,11 @@ public final class Varying {
                     // Times and durations.
                     "\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?Z", "TIME",
                     "\\b(\\d+(\\.\\d+)?(ms|µs|[hms]))+\\b", "TIME",
+                    "^ready in [0-9.]+ s", "ready in TIME",
+                    // The leader in `jarnetes status`.
+                    "^(etcd-\\d +ok +)(yes|no)", "$1ANY",
+                    // The version in the name of a package.
+                    "jarnetes-\\d[^/ ]*/", "jarnetes-VERSION/",
                     // IDs of members, clusters, leases and objects; hashes.
                     "\\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\\b", "ID",
                     "\\b[0-9a-f]{8,16}\\b", "ID",
