@@ -64,9 +64,11 @@ class ToolchainTest {
     }
 
     @AfterEach
-    void stopMirror() {
+    void tearDown() {
         sendRest.complete(false);
         mirror.stop(0);
+        // JUnit would warn about each link.
+        prepare("rm -r bin");
     }
 
     @ParameterizedTest
@@ -103,6 +105,22 @@ class ToolchainTest {
                 .doesNotContain("secret");
         assertThat(ok(NEED_BOTH)).startsWith("using " + downloads + "/jdk-25").endsWith("3.9.16\n");
         assertThat(requests).hasSize(2);
+    }
+
+    @Test
+    void withoutAMirrorAnOldMavenFetchesTheNewOne() throws IOException {
+        jdk(".jdks/25", "25");
+        prepare("rm bin/curl");
+        program(
+                "bin/mvn",
+                """
+                echo Apache Maven 3.6.3
+                version=$(echo "$*" | sed -n 's/.*:apache-maven:\\(.*\\):tar.gz:bin.*/\\1/p')
+                [ -z "$version" ] || cp "$HOME/archive" apache-maven-$version-bin.tar.gz
+                """);
+        assertThat(ok("unset JARNETES_TOOLCHAIN_MIRROR;" + NEED_BOTH))
+                .contains("from the repository that your older Maven uses")
+                .endsWith("Apache Maven 3.9.16\n");
     }
 
     @Test
