@@ -2,7 +2,6 @@ package io.jarnetes.apiserver.server;
 
 import dagger.Module;
 import dagger.Provides;
-import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.authentication.Authenticator;
 import io.jarnetes.apiserver.server.authentication.BearerAuthenticator;
 import io.jarnetes.apiserver.server.authentication.ClientCertificates;
@@ -29,6 +28,7 @@ import io.jarnetes.apiserver.server.authorization.modes.OrderedAuthorizer;
 import io.jarnetes.apiserver.server.bootstrap.BootstrapPolicy;
 import io.jarnetes.apiserver.server.bootstrap.Signal;
 import io.jarnetes.apiserver.server.flowcontrol.FlowControl;
+import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.metrics.Metrics;

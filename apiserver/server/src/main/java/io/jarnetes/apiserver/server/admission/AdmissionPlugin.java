@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.admission;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.lookup.Listers;
 
 /**
  * One admission plugin of upstream's name. Reads the cluster through {@link Listers} and never

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.admission;
 
+import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import java.util.Optional;

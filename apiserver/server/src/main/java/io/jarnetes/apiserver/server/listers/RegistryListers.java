@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.listers;
 
 import io.jarnetes.apiserver.schema.GroupResource;
-import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;

@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.nodes;
 
-import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.Urls;
 import io.jarnetes.net.client.RemoteServer;

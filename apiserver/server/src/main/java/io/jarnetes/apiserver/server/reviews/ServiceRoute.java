@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.reviews;
 
-import io.jarnetes.apiserver.server.admission.Listers;
+import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.apiserver.server.nodes.NodeRoutes;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.client.RemoteServer;

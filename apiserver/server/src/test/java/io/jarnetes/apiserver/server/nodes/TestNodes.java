@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.nodes;
 
-import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.endpoints.request.Forwarding;
+import io.jarnetes.apiserver.server.lookup.Listers;
 import java.time.Duration;
 import java.util.Set;
 

@@ -2,8 +2,8 @@ package io.jarnetes.apiserver.server.admission.optional;
 
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
-import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.admission.Operation;
+import io.jarnetes.apiserver.server.lookup.Listers;
 
 /** Refuses writes in a namespace that doesn't exist. */
 record NamespaceExists(Listers listers) implements AdmissionPlugin {

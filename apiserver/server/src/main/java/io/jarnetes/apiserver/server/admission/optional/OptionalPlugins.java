@@ -1,10 +1,10 @@
 package io.jarnetes.apiserver.server.admission.optional;
 
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
-import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.admission.NamespaceCreator;
 import io.jarnetes.apiserver.server.admission.nodes.NodeRestriction;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
+import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.apiserver.server.registry.ServedResources;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.metrics.Metrics;

@@ -1,11 +1,11 @@
 package io.jarnetes.apiserver.server.admission.plugins;
 
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
-import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.admission.QuotaLedger;
 import io.jarnetes.apiserver.server.admission.podsecurity.PodSecurity;
 import io.jarnetes.apiserver.server.admission.podsecurity.PodSecurityConfig;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
+import io.jarnetes.apiserver.server.lookup.Listers;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 

@@ -2,9 +2,9 @@ package io.jarnetes.apiserver.server.admission.plugins;
 
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
-import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.text.GoStrconv;

@@ -2,8 +2,8 @@ package io.jarnetes.apiserver.server.admission.policies;
 
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
-import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.admission.matching.RequestMatcher;
+import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;

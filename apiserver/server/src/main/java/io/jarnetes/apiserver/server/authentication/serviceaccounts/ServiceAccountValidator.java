@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.authentication.serviceaccounts;
 
-import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.authentication.AuthenticationException;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
+import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.kubemodel.Trees;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.authentication.tokens;
 
-import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.authentication.Authentication;
 import io.jarnetes.apiserver.server.authentication.TokenAuthenticator;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
+import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.kubemodel.BootstrapToken;
 import io.jarnetes.kubemodel.Trees;
 import java.nio.charset.StandardCharsets;

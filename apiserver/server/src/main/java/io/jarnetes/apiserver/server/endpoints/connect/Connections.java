@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.endpoints.connect;
 
-import io.jarnetes.apiserver.server.admission.Listers;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.endpoints.request.Forwarding;
+import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.apiserver.server.nodes.NodeRoutes;
 import io.jarnetes.net.proxy.ReverseProxy;
 import jakarta.inject.Inject;

@@ -1,4 +1,4 @@
-package io.jarnetes.apiserver.server.admission;
+package io.jarnetes.apiserver.server.lookup;
 
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.errors.ApiException;
