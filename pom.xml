@@ -383,6 +383,12 @@
       </dependency>
       <dependency>
         <groupId>io.jarnetes</groupId>
+        <artifactId>etcd-client</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
         <artifactId>etcd-server</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -71,6 +71,12 @@
     </dependency>
     <dependency>
       <groupId>io.jarnetes</groupId>
+      <artifactId>etcd-client</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
       <artifactId>etcd-storage</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

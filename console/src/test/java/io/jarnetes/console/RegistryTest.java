@@ -238,7 +238,8 @@ class RegistryTest {
         assertThat(lease.path("id").asString()).isEqualTo("00000000000000ab");
         assertThat(lease.path("granted").asLong()).isEqualTo(3600);
         assertThat(lease.path("ttl").asLong()).isPositive();
-        tab.seen(etcd.client.lease().revoke(0xab).join().revision());
+        etcd.etcdctl("lease", "revoke", "ab");
+        tab.seen(etcd.client.kv().get(bytes("leased")).join().header().revision());
         assertThat(tab.get(OBJECT, "key", "leased").at("/lease/ttl").asLong()).isEqualTo(-1);
     }
 

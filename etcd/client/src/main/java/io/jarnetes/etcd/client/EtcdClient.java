@@ -3,7 +3,6 @@ package io.jarnetes.etcd.client;
 import io.jarnetes.base.Futures;
 import io.jarnetes.etcd.client.grpc.Endpoints;
 import io.netty.channel.EventLoopGroup;
-import java.net.URI;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -16,8 +15,6 @@ import java.util.concurrent.ExecutionException;
  * platform thread, {@link #await} waits for them.
  */
 public final class EtcdClient implements AutoCloseable {
-    private final EtcdClientConfig config;
-    private final EventLoopGroup loops;
     private final Endpoints endpoints;
     private final Calls calls;
 
@@ -27,8 +24,6 @@ public final class EtcdClient implements AutoCloseable {
      * @param loops of epoll or NIO; the client uses one of them
      */
     public EtcdClient(EtcdClientConfig config, EventLoopGroup loops) {
-        this.config = config;
-        this.loops = loops;
         this.endpoints =
                 new Endpoints(config.endpoints(), config.tls(), config.keepAlive(), loops.next());
         this.calls = new Calls(endpoints, config.requestTimeout());
@@ -46,20 +41,8 @@ public final class EtcdClient implements AutoCloseable {
         return new LeaseClient(calls);
     }
 
-    public ClusterClient cluster() {
-        return new ClusterClient(calls);
-    }
-
-    /**
-     * Maintenance calls to the member whose turn it is; for one particular member use {@link #at}.
-     */
-    public MaintenanceClient maintenance() {
-        return new MaintenanceClient(calls);
-    }
-
-    /** A client for this member only; the caller has to close it. */
-    public EtcdClient at(URI endpoint) {
-        return new EtcdClient(config.withEndpoint(endpoint), loops);
+    Calls calls() {
+        return calls;
     }
 
     /** Ends all calls and watches. The event loops keep running; don't call this on one of them. */

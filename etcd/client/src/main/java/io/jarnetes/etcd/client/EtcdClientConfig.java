@@ -61,10 +61,6 @@ public record EtcdClientConfig(
         return new EtcdClientConfig(endpoints, tls, timeout, keepAlive);
     }
 
-    EtcdClientConfig withEndpoint(URI endpoint) {
-        return new EtcdClientConfig(List.of(endpoint), tls, requestTimeout, keepAlive);
-    }
-
     private static void checkEndpoint(URI endpoint, @Nullable SslContext tls) {
         if (endpoint.isOpaque()) {
             throw new IllegalArgumentException(

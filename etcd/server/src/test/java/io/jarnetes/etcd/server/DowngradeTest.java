@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server;
 
+import static io.jarnetes.etcd.client.AdminCalls.admin;
 import static io.jarnetes.etcd.client.EtcdClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -35,12 +36,11 @@ class DowngradeTest {
             int leader = cluster.leader();
             int next = (leader + 1) % 3;
             long target = cluster.server(next).member().memberId();
-            assertThatThrownBy(() -> await(cluster.clientOf(next).maintenance().moveLeader(target)))
+            assertThatThrownBy(() -> await(admin(cluster.clientOf(next)).moveLeader(target)))
                     .hasMessage("etcdserver: not leader");
-            assertThatThrownBy(() ->
-                            await(cluster.clientOf(leader).maintenance().moveLeader(target + 1)))
+            assertThatThrownBy(() -> await(admin(cluster.clientOf(leader)).moveLeader(target + 1)))
                     .hasMessage("etcdserver: bad leader transferee");
-            await(cluster.clientOf(leader).maintenance().moveLeader(target));
+            await(admin(cluster.clientOf(leader)).moveLeader(target));
             Eventually.until("the new leader", () -> cluster.server(next).member().isLeader());
             assertThat(cluster.log(leader))
                     .contains("\"msg\":\"leadership transfer starting\"")
@@ -123,8 +123,8 @@ class DowngradeTest {
                     "version " + version + " of member " + i,
                     () ->
                             version.equals(member.stores().cluster().version())
-                                    && await(client.maintenance().status())
-                                            .storageVersion()
+                                    && await(admin(client).status())
+                                            .getStorageVersion()
                                             .equals(version));
         }
     }

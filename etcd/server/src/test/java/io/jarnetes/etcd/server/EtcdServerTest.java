@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server;
 
+import static io.jarnetes.etcd.client.AdminCalls.admin;
 import static io.jarnetes.etcd.client.EtcdClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -70,7 +71,7 @@ class EtcdServerTest {
             KeyValue kept = Objects.requireNonNull(await(client.kv().get(B)).first());
             assertThat(kept.modRevision()).isEqualTo(4);
             assertThat(await(client.kv().get(A)).count()).isZero();
-            assertThat(await(client.maintenance().status()).storageVersion()).isEqualTo("3.6.0");
+            assertThat(await(admin(client).status()).getStorageVersion()).isEqualTo("3.6.0");
         }
     }
 
@@ -139,12 +140,12 @@ class EtcdServerTest {
             EtcdClient client = cluster.client();
             long id = await(client.lease().grant(3600, 0)).id();
             await(client.kv().put(new Op.Put(A, A, id, false, false, false)));
-            assertThat(await(client.lease().timeToLive(id, true)).keys()).hasSize(1);
+            assertThat(await(admin(client).timeToLive(id, true)).getKeysList()).hasSize(1);
             cluster.time().advance(Duration.ofHours(1));
             Eventually.until(
                     "the key of a lease that ran out",
                     () -> await(client.kv().get(A)).count() == 0);
-            assertThat(await(client.lease().timeToLive(id, false)).ttlSeconds()).isEqualTo(-1);
+            assertThat(await(admin(client).timeToLive(id, false)).getTTL()).isEqualTo(-1);
         }
     }
 
@@ -153,8 +154,8 @@ class EtcdServerTest {
         try (TestCluster cluster = TestCluster.plain(dir, 3).startAll()) {
             EtcdClient client = cluster.client();
             await(client.kv().put(A, A));
-            assertThat(await(client.cluster().list(true)).members())
-                    .allSatisfy(m -> assertThat(m.name()).startsWith("m"));
+            assertThat(await(admin(client).members()))
+                    .allSatisfy(m -> assertThat(m.getName()).startsWith("m"));
             int leader = cluster.leader();
             cluster.stop(leader);
             putRetrying(client, B);
@@ -191,7 +192,7 @@ class EtcdServerTest {
 
     private static int hash(EtcdClient client, long revision) {
         await(client.kv().get(A));
-        return await(client.maintenance().hashKv(revision)).hash();
+        return await(admin(client).hashKv(revision));
     }
 
     @Test
@@ -223,7 +224,7 @@ class EtcdServerTest {
             List<Integer> ports = TestPorts.take(2);
             URI clientUrl = TestCluster.url("http", ports.get(0));
             URI peerUrl = TestCluster.url("http", ports.get(1));
-            var added = await(client.cluster().add(List.of(peerUrl.toString()), true));
+            var added = await(admin(client).add(List.of(peerUrl.toString()), true));
             EtcdConfig config =
                     EtcdConfig.of("joined", dir.resolve("joined"), clientUrl, peerUrl)
                             .withExistingCluster(
@@ -237,19 +238,19 @@ class EtcdServerTest {
                     EtcdServer.start(config, cluster.runtime(), io.jarnetes.base.log.Log.none())) {
                 joined.awaitReady(TestCluster.READY_MILLIS);
                 assertThat(joined.member().isLearner()).isTrue();
-                long id = added.member().id();
+                long id = added.getID();
                 Eventually.until(
                         "the promotion of a learner that caught up",
-                        () -> succeeds(() -> await(client.cluster().promote(id))));
+                        () -> succeeds(() -> await(admin(client).promote(id))));
                 await(client.kv().put(B, B));
                 // Refused until the members have been connected for five seconds.
                 Eventually.until(
                         "the removal of a member",
-                        () -> succeeds(() -> await(client.cluster().remove(id))));
+                        () -> succeeds(() -> await(admin(client).remove(id))));
                 joined.failure().get(20, TimeUnit.SECONDS);
             }
             await(client.kv().put(B, A));
-            assertThat(await(client.cluster().list(true)).members()).hasSize(1);
+            assertThat(await(admin(client).members())).hasSize(1);
         }
     }
 

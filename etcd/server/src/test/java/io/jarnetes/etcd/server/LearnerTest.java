@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server;
 
+import static io.jarnetes.etcd.client.AdminCalls.admin;
 import static io.jarnetes.etcd.client.EtcdClient.await;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,13 +19,10 @@ class LearnerTest {
         try (TestCluster cluster = TestCluster.plain(dir, 1).startAll()) {
             var place = RunningProgram.Place.free(dir);
             EtcdClient leader = cluster.client();
-            long id =
-                    await(leader.cluster().add(List.of(place.peer().toString()), true))
-                            .member()
-                            .id();
-            assertThatThrownBy(() -> await(leader.cluster().promote(id)))
+            long id = await(admin(leader).add(List.of(place.peer().toString()), true)).getID();
+            assertThatThrownBy(() -> await(admin(leader).promote(id)))
                     .hasMessageEndingWith("which is in sync with leader");
-            assertThatThrownBy(() -> await(leader.maintenance().moveLeader(id)))
+            assertThatThrownBy(() -> await(admin(leader).moveLeader(id)))
                     .hasMessage("etcdserver: bad leader transferee");
             cluster.add(EtcdConfig.of("new", place.data(), place.client(), place.peer()));
             cluster.configure(1, c -> c.withExistingCluster(cluster.initial(0, 1), "test"));

@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server;
 
+import static io.jarnetes.etcd.client.AdminCalls.admin;
 import static io.jarnetes.etcd.client.EtcdClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,16 +41,16 @@ class LeaseTimeTest {
                         new EtcdClient(EtcdClientConfig.of(List.of(url), null), runtime.loops())) {
             server.awaitReady(TestCluster.READY_MILLIS);
             long id = await(client.lease().grant(TTL_SECONDS, 0)).id();
-            long term = await(client.maintenance().status()).header().raftTerm();
+            long term = await(admin(client).status()).getHeader().getRaftTerm();
 
             time.advance(Duration.ofSeconds(TTL_SECONDS / 2));
-            assertThat(await(client.lease().timeToLive(id, false)).ttlSeconds())
+            assertThat(await(admin(client).timeToLive(id, false)).getTTL())
                     .isBetween(1L, TTL_SECONDS / 2);
             time.advance(Duration.ofSeconds(TTL_SECONDS / 2 + 1));
             Eventually.until(
                     "the end of the lease",
-                    () -> await(client.lease().timeToLive(id, false)).ttlSeconds() == -1);
-            assertThat(await(client.maintenance().status()).header().raftTerm()).isEqualTo(term);
+                    () -> await(admin(client).timeToLive(id, false)).getTTL() == -1);
+            assertThat(await(admin(client).status()).getHeader().getRaftTerm()).isEqualTo(term);
         }
     }
 

@@ -1,10 +1,10 @@
 package io.jarnetes.etcd.server;
 
+import static io.jarnetes.etcd.client.AdminCalls.admin;
 import static io.jarnetes.etcd.client.EtcdClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.etcd.client.ClusterClient;
 import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdException;
 import io.jarnetes.etcd.client.kv.Keys;
@@ -121,10 +121,10 @@ class MembershipTest {
             int leader = cluster.leader();
             int other = 1 - leader;
             put(cluster.client(), A);
-            await(cluster.clientOf(leader).cluster().remove(id(cluster, leader)));
+            await(admin(cluster.clientOf(leader)).remove(id(cluster, leader)));
             requireLeft(cluster, leader);
             put(cluster.clientOf(other), B);
-            assertThat(await(cluster.clientOf(other).cluster().list(true)).members()).hasSize(1);
+            assertThat(await(admin(cluster.clientOf(other)).members())).hasSize(1);
             assertThat(cluster.log(other))
                     .contains("\"msg\":\"removed member\"")
                     .contains("\"removed-remote-peer-id\"");
@@ -140,9 +140,9 @@ class MembershipTest {
             CompletableFuture<Void> answered = new CompletableFuture<>();
             cluster.server(leaving).member().onApply(_ -> answered.join());
             try {
-                assertThat(await(cluster.clientOf(leaving).cluster().remove(id)).members())
+                assertThat(await(admin(cluster.clientOf(leaving)).remove(id)))
                         .hasSize(2)
-                        .noneMatch(member -> member.id() == id);
+                        .noneMatch(member -> member.getID() == id);
             } finally {
                 answered.complete(null);
             }
@@ -156,7 +156,7 @@ class MembershipTest {
             int down = (cluster.leader() + 1) % 3;
             long id = id(cluster, down);
             cluster.stop(down);
-            await(cluster.clientOf((down + 1) % 3, (down + 2) % 3).cluster().remove(id));
+            await(admin(cluster.clientOf((down + 1) % 3, (down + 2) % 3)).remove(id));
             cluster.begin(down);
             requireLeft(cluster, down);
         }
@@ -181,12 +181,11 @@ class MembershipTest {
                             "member " + Ids.hex(id) + " has already been bootstrapped")
                     .hasMessageContaining("member remove")
                     .hasMessageContaining("member add");
-            await(client.cluster().remove(id));
+            await(admin(client).remove(id));
             List<String> urls = cluster.initial(lost).values().iterator().next();
             // Refused until the two remaining members have been connected for five seconds.
             Eventually.until(
-                    "the new member",
-                    () -> succeeds(() -> await(client.cluster().add(urls, false))));
+                    "the new member", () -> succeeds(() -> await(admin(client).add(urls, false))));
             assertThat(cluster.config(lost).dataDir()).doesNotExist();
             cluster.configure(lost, c -> c.withExistingCluster(cluster.initial(0, 1, 2), "test"));
             cluster.start(lost);
@@ -237,19 +236,19 @@ class MembershipTest {
             int moved = (cluster.leader() + 1) % 3;
             URI url = TestCluster.url("http", TestPorts.take(1).getFirst());
             EtcdClient client = cluster.clientOf((moved + 1) % 3, (moved + 2) % 3);
-            await(client.cluster().update(id(cluster, moved), List.of(url.toString())));
+            await(admin(client).update(id(cluster, moved), List.of(url.toString())));
             cluster.stop(moved);
             put(client, A);
             cluster.configure(moved, c -> c.withUrls(withPeer(c.urls(), url)));
             cluster.start(moved);
             put(cluster.clientOf(moved), B);
             assertThat(count(cluster.clientOf(moved))).isEqualTo(2);
-            ClusterClient.Member told =
-                    await(client.cluster().list(true)).members().stream()
-                            .filter(m -> m.id() == id(cluster, moved))
+            var told =
+                    await(admin(client).members()).stream()
+                            .filter(m -> m.getID() == id(cluster, moved))
                             .findFirst()
                             .orElseThrow();
-            assertThat(told.peerUrls()).containsExactly(url.toString());
+            assertThat(told.getPeerURLsList()).containsExactly(url.toString());
             assertThat(cluster.log(cluster.leader())).contains("\"msg\":\"updated member\"");
         }
     }
@@ -275,27 +274,26 @@ class MembershipTest {
             int left = 3 - cluster.leader() - down;
             EtcdClient asked = cluster.clientOf(cluster.leader());
             cluster.stop(down);
-            assertThatThrownBy(() -> await(asked.cluster().add(nowhere, false)))
+            assertThatThrownBy(() -> await(admin(asked).add(nowhere, false)))
                     .hasMessage("etcdserver: unhealthy cluster");
-            assertThatThrownBy(() -> await(asked.cluster().remove(id(cluster, left))))
+            assertThatThrownBy(() -> await(admin(asked).remove(id(cluster, left))))
                     .hasMessage("etcdserver: unhealthy cluster");
             cluster.start(down);
             Eventually.until(
                     "a new member, once all are healthy",
-                    () -> succeeds(() -> await(asked.cluster().add(nowhere, false))));
+                    () -> succeeds(() -> await(admin(asked).add(nowhere, false))));
             List<String> known = List.of(nowhere.getFirst(), "http://127.0.0.1:9");
-            assertThatThrownBy(() -> await(asked.cluster().add(known, true)))
+            assertThatThrownBy(() -> await(admin(asked).add(known, true)))
                     .hasMessage("etcdserver: Peer URLs already exists");
             // Three started members are a quorum of five, but not of six.
-            await(asked.cluster().add(List.of("http://127.0.0.1:2"), false));
-            assertThatThrownBy(
-                            () -> await(asked.cluster().add(List.of("http://127.0.0.1:3"), false)))
+            await(admin(asked).add(List.of("http://127.0.0.1:2"), false));
+            assertThatThrownBy(() -> await(admin(asked).add(List.of("http://127.0.0.1:3"), false)))
                     .hasMessage(
                             "etcdserver: re-configuration failed due to not enough started"
                                     + " members");
-            assertThatThrownBy(() -> await(client.cluster().remove(leader + 1)))
+            assertThatThrownBy(() -> await(admin(client).remove(leader + 1)))
                     .hasMessage("etcdserver: member not found");
-            assertThatThrownBy(() -> await(client.cluster().promote(leader)))
+            assertThatThrownBy(() -> await(admin(client).promote(leader)))
                     .hasMessage("etcdserver: can only promote a learner member");
         }
     }
@@ -314,7 +312,7 @@ class MembershipTest {
             cluster.start(1);
             put(cluster.clientOf(1), B);
             assertThat(count(cluster.clientOf(1))).isEqualTo(2);
-            assertThat(await(cluster.clientOf(1).cluster().list(true)).members()).hasSize(1);
+            assertThat(await(admin(cluster.clientOf(1)).members())).hasSize(1);
             assertThat(cluster.log(1)).contains("\"msg\":\"forcing restart member\"");
             // From here on it starts like any other member.
             cluster.stop(1);
@@ -358,13 +356,13 @@ class MembershipTest {
             EtcdClient asked = cluster.clientOf(follower);
             Eventually.until(
                     "the promotion of a learner that caught up",
-                    () -> succeeds(() -> await(asked.cluster().promote(id(cluster, learner)))));
+                    () -> succeeds(() -> await(admin(asked).promote(id(cluster, learner)))));
             Eventually.until(
                     "the learner to learn of its promotion",
                     () -> !cluster.server(learner).member().isLearner());
-            assertThatThrownBy(() -> await(asked.cluster().promote(id(cluster, learner))))
+            assertThatThrownBy(() -> await(admin(asked).promote(id(cluster, learner))))
                     .hasMessage("etcdserver: can only promote a learner member");
-            assertThatThrownBy(() -> await(asked.cluster().promote(1)))
+            assertThatThrownBy(() -> await(admin(asked).promote(1)))
                     .hasMessage("etcdserver: member not found");
             assertThat(cluster.log(follower)).contains("\"msg\":\"promote member\"");
         }
@@ -373,7 +371,7 @@ class MembershipTest {
     private int joined(TestCluster cluster, String name, boolean learner) throws Exception {
         List<Integer> ports = TestPorts.take(2);
         URI peer = TestCluster.url("http", ports.get(1));
-        await(cluster.client().cluster().add(List.of(peer.toString()), learner));
+        await(admin(cluster.client()).add(List.of(peer.toString()), learner));
         Map<String, List<String>> initial =
                 new LinkedHashMap<>(cluster.config(0).cluster().initial());
         initial.put(name, List.of(peer.toString()));

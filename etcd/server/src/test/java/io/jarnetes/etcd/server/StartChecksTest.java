@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server;
 
+import static io.jarnetes.etcd.client.AdminCalls.admin;
 import static io.jarnetes.etcd.client.EtcdClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -101,8 +102,7 @@ class StartChecksTest {
             cluster.start(0);
             assertRefused(cluster, first, "member count is unequal");
             await(
-                    cluster.clientOf(0)
-                            .cluster()
+                    admin(cluster.clientOf(0))
                             .add(Objects.requireNonNull(cluster.initial(first).get("new")), true));
             assertRefused(cluster, newcomer(cluster), "unmatched member");
             cluster.configure(first, StartChecksTest::withoutLearners);
@@ -161,9 +161,9 @@ class StartChecksTest {
     void aPromotionAfterTheLastSnapshotIsRepairedOnce() throws Exception {
         try (TestCluster cluster = TestCluster.plain(dir, 1).startAll()) {
             int learner = newcomer(cluster);
-            var membership = cluster.clientOf(0).cluster();
+            var membership = admin(cluster.clientOf(0));
             List<String> urls = Objects.requireNonNull(cluster.initial(learner).get("new"));
-            long id = await(membership.add(urls, true)).member().id();
+            long id = await(membership.add(urls, true)).getID();
             cluster.start(learner);
             Eventually.until(
                     "the promotion",

@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server;
 
+import static io.jarnetes.etcd.client.AdminCalls.admin;
 import static io.jarnetes.etcd.client.EtcdClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,7 +10,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import io.jarnetes.etcd.client.EtcdClient;
-import io.jarnetes.etcd.client.MaintenanceClient.Alarm;
 import io.jarnetes.etcd.client.kv.KeyValue;
 import io.jarnetes.etcd.client.kv.Keys;
 import io.jarnetes.etcd.client.kv.Op;
@@ -87,24 +87,24 @@ class StorageLimitsTest {
                                 }
                             })
                     .hasMessageContaining(full);
-            Eventually.until("the alarm", () -> await(client.maintenance().alarms()).size() == 1);
-            Alarm alarm = await(client.maintenance().alarms()).getFirst();
-            assertThat(alarm.type()).isEqualTo("NOSPACE");
+            Eventually.until("the alarm", () -> await(admin(client).alarms()).size() == 1);
+            var alarm = await(admin(client).alarms()).getFirst();
+            assertThat(alarm.getAlarm().name()).isEqualTo("NOSPACE");
             // While the alarm is active, even the smallest put is refused, but reads and deletions
             // are allowed.
             assertThatThrownBy(() -> await(client.kv().put(A, A))).hasMessageContaining(full);
             assertThat(await(client.kv().get(A)).count()).isEqualTo(1);
             long revision = await(client.kv().delete(A)).header().revision();
             await(client.kv().compact(revision, true));
-            await(client.maintenance().defragment());
-            assertThat(await(client.maintenance().status()).dbSize()).isLessThan(QUOTA_BYTES / 4);
+            await(admin(client).defragment());
+            assertThat(await(admin(client).status()).getDbSize()).isLessThan(QUOTA_BYTES / 4);
             assertThatThrownBy(() -> await(client.kv().put(A, A))).hasMessageContaining(full);
-            await(client.maintenance().disarm(alarm));
-            assertThat(await(client.maintenance().alarms())).isEmpty();
+            await(admin(client).disarm(alarm));
+            assertThat(await(admin(client).alarms())).isEmpty();
             await(client.kv().put(A, new byte[VALUE_BYTES]));
             cluster.stop(0);
             cluster.start(0);
-            assertThat(await(client.maintenance().alarms())).isEmpty();
+            assertThat(await(admin(client).alarms())).isEmpty();
             assertThat(await(client.kv().get(A)).count()).isEqualTo(1);
         }
     }
@@ -120,7 +120,7 @@ class StorageLimitsTest {
             await(client.kv().compact(revision, true));
             cluster.stop(0);
             cluster.start(0);
-            assertThat(await(client.maintenance().status()).dbSize()).isGreaterThan(1 << 20);
+            assertThat(await(admin(client).status()).getDbSize()).isGreaterThan(1 << 20);
             cluster.stop(0);
             MemberOptions usual = MemberOptions.DEFAULT;
             MemberOptions.Checks checks = usual.checks();
@@ -139,7 +139,7 @@ class StorageLimitsTest {
                                             usual.warningUnary(),
                                             usual.selfSigned())));
             cluster.start(0);
-            assertThat(await(client.maintenance().status()).dbSize()).isLessThan(1 << 20);
+            assertThat(await(admin(client).status()).getDbSize()).isLessThan(1 << 20);
             assertThat(await(client.kv().get(A)).count()).isZero();
         }
     }
@@ -155,10 +155,10 @@ class StorageLimitsTest {
                                 }
                             })
                     .hasMessageContaining("database space exceeded");
-            Eventually.until("the alarm", () -> await(client.maintenance().alarms()).size() == 1);
+            Eventually.until("the alarm", () -> await(admin(client).alarms()).size() == 1);
             cluster.stop(0);
             cluster.start(0);
-            assertThat(await(client.maintenance().alarms())).hasSize(1);
+            assertThat(await(admin(client).alarms())).hasSize(1);
             assertThatThrownBy(() -> await(client.kv().put(A, A)))
                     .hasMessageContaining("database space exceeded");
         }
@@ -276,7 +276,7 @@ class StorageLimitsTest {
                 cluster.start(0);
                 assertThat(await(client.kv().range(RangeOptions.prefix(new byte[0]))).count())
                         .isEqualTo(7);
-                assertThat(await(client.cluster().list(true)).members()).hasSize(1);
+                assertThat(await(admin(client).members())).hasSize(1);
             }
         }
     }

@@ -8,7 +8,6 @@ import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdClientConfig;
 import io.jarnetes.etcd.client.EtcdException;
 import io.jarnetes.etcd.client.KvClient;
-import io.jarnetes.etcd.client.LeaseKeeper;
 import io.jarnetes.etcd.client.WatchListener;
 import io.jarnetes.etcd.client.WatchOptions;
 import io.jarnetes.etcd.client.kv.Compare;
@@ -83,45 +82,18 @@ class EtcdClientPeersTest {
                     assertThatThrownBy(() -> await(kv.range(RangeOptions.key(A).atRevision(2))))
                             .isInstanceOfSatisfying(
                                     EtcdException.class, e -> assertThat(e.isCompacted()).isTrue());
-                    try (EtcdClient one = client.at(etcd.endpoints().getFirst())) {
-                        assertThat(await(one.maintenance().status()).version()).startsWith("3.5.");
-                        assertThat(await(one.maintenance().hashKv(0)).compactRevision())
-                                .isEqualTo(4);
-                    }
-                    List<byte[]> blobs = new ArrayList<>();
-                    await(client.maintenance().snapshot(blobs::add));
-                    assertThat(blobs.getLast()).hasSize(32);
                 });
     }
 
     @Test
-    void leasesAreKeptAndRevoked() throws Exception {
+    void aKeyIsAttachedToAGrantedLease() throws Exception {
         with(
                 1,
                 (etcd, client) -> {
                     waitForLeader(client);
-                    long id = await(client.lease().grant(5, 0)).id();
+                    long id = await(client.lease().grant(3600, 0)).id();
                     await(client.kv().put(new Op.Put(A, A, id, false, false, false)));
-                    BlockingQueue<Long> heard = new LinkedBlockingQueue<>();
-                    var listener =
-                            new LeaseKeeper.Listener() {
-                                @Override
-                                public void onAlive(long ttlSeconds) {
-                                    heard.add(ttlSeconds);
-                                }
-
-                                @Override
-                                public void onLost(@Nullable EtcdException reason) {
-                                    heard.add(-1L);
-                                }
-                            };
-                    try (LeaseKeeper keeper = client.lease().keepAlive(id, listener)) {
-                        assertThat(heard.poll(5, TimeUnit.SECONDS)).isEqualTo(5);
-                        assertThat(await(client.lease().timeToLive(id, true)).keys()).hasSize(1);
-                        await(client.lease().revoke(id));
-                        assertThat(heard.poll(10, TimeUnit.SECONDS)).isEqualTo(-1);
-                    }
-                    assertThat(await(client.kv().get(A)).count()).isZero();
+                    assertThat(await(client.kv().get(A)).kvs().getFirst().lease()).isEqualTo(id);
                 });
     }
 
