@@ -25,7 +25,6 @@ import java.util.random.RandomGenerator;
  * @param checkQuorum whether a leader steps down when it doesn't hear from a quorum for an election
  *     time-out, and members in touch with a leader ignore campaigns
  * @param preVote whether to ask before raising the term (thesis §9.6)
- * @param disableProposalForwarding whether followers drop proposals instead of forwarding them
  * @param stepDownOnRemoval whether a leader steps down when it applies its own removal
  * @param random the source of random election time-outs
  * @param trace receives the core's log events
@@ -43,7 +42,6 @@ public record Config(
         long maxInflightBytes,
         boolean checkQuorum,
         boolean preVote,
-        boolean disableProposalForwarding,
         boolean stepDownOnRemoval,
         RandomGenerator random,
         Trace trace) {
@@ -100,7 +98,6 @@ public record Config(
         private long maxInflightBytes = NO_LIMIT;
         private boolean checkQuorum = true;
         private boolean preVote = true;
-        private boolean disableProposalForwarding;
         private boolean stepDownOnRemoval;
         private Trace trace = Trace.NONE;
 
@@ -160,11 +157,6 @@ public record Config(
             return this;
         }
 
-        public Builder disableProposalForwarding(boolean value) {
-            disableProposalForwarding = value;
-            return this;
-        }
-
         public Builder stepDownOnRemoval(boolean value) {
             stepDownOnRemoval = value;
             return this;
@@ -189,7 +181,6 @@ public record Config(
                     maxInflightBytes,
                     checkQuorum,
                     preVote,
-                    disableProposalForwarding,
                     stepDownOnRemoval,
                     random,
                     trace);

@@ -65,16 +65,6 @@ final class Follower {
             raft.trace.info(raft.me() + " no leader at term " + raft.term + "; dropping proposal");
             throw new ProposalDroppedException("no leader at term " + raft.term);
         }
-        if (raft.config.disableProposalForwarding()) {
-            raft.trace.info(
-                    raft.me()
-                            + " not forwarding to leader "
-                            + Ids.hex(raft.lead)
-                            + " at term "
-                            + raft.term
-                            + "; dropping proposal");
-            throw new ProposalDroppedException("forwarding is disabled");
-        }
         raft.outbox.send(m.toBuilder().to(raft.lead));
     }
 

@@ -99,10 +99,6 @@ public final class Pod extends KubeObject {
         return text("spec", "subdomain");
     }
 
-    public String priorityClassName() {
-        return text("spec", "priorityClassName");
-    }
-
     public int priority() {
         return number(0, "spec", "priority");
     }
@@ -174,10 +170,6 @@ public final class Pod extends KubeObject {
     /** How many seconds it may run; null for no limit. */
     public @Nullable Long activeDeadlineSeconds() {
         return Trees.optional(tree(), "spec", "activeDeadlineSeconds");
-    }
-
-    public boolean hasDeadline() {
-        return activeDeadlineSeconds() != null;
     }
 
     /** The node where lower-priority pods are being evicted to make room for it; empty for none. */
@@ -261,10 +253,6 @@ public final class Pod extends KubeObject {
     /** Its addresses, one for each IP family. */
     public List<String> podIps() {
         return Trees.all(at("status", "podIPs"), one -> Trees.text(one, "ip"));
-    }
-
-    public String qosClass() {
-        return text("status", "qosClass");
     }
 
     public List<ContainerStatus> containerStatuses() {

@@ -1,7 +1,5 @@
 package io.jarnetes.apiserver.schema.codec;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.jarnetes.apiserver.schema.FieldSchema;
 import io.jarnetes.apiserver.schema.FieldSchema.Presence;
 import io.jarnetes.apiserver.schema.FieldSchema.Shape;
@@ -10,7 +8,6 @@ import io.jarnetes.apiserver.schema.SchemaFormat;
 import io.jarnetes.apiserver.schema.TypeSchema;
 import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.text.GoDuration;
-import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Comparator;
@@ -253,18 +250,5 @@ final class ProtoEncoder {
         } else {
             out.varint(1, value.asBoolean(false) ? 1 : 0);
         }
-    }
-
-    /** Frames one event of a protobuf watch: its length in four bytes, then metav1.WatchEvent. */
-    static byte[] watchFrame(String type, byte[] object) {
-        ReverseBuffer event = new ReverseBuffer();
-        int mark = event.mark();
-        event.bytes(1, object);
-        event.message(2, mark);
-        event.bytes(1, type.getBytes(UTF_8));
-        byte[] content = event.toByteArray();
-        byte[] frame = new byte[Integer.BYTES + content.length];
-        ByteBuffer.wrap(frame).putInt(content.length).put(content);
-        return frame;
     }
 }

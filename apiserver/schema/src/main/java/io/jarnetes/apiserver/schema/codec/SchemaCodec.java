@@ -279,11 +279,6 @@ final class SchemaCodec implements TreeCodec {
     }
 
     @Override
-    public byte[] watchFrame(String eventType, byte[] object) {
-        return ProtoEncoder.watchFrame(eventType, object);
-    }
-
-    @Override
     public boolean hasProtobuf(GroupVersionKind kind) {
         return inProtobuf(kind).isPresent();
     }

@@ -173,13 +173,6 @@ class ProtobufTest {
     }
 
     @Test
-    void framesWatchEvents() {
-        byte[] frame = codec.watchFrame("ADDED", new byte[] {1, 2});
-        assertThat(HexFormat.of().formatHex(frame))
-                .isEqualTo("0000000d" + "0a05" + hex("ADDED") + "1204" + "0a02" + "0102");
-    }
-
-    @Test
     void rejectsInvalidProtobuf() {
         assertThatThrownBy(() -> codec.decode(new byte[3], MediaType.PROTOBUF, NONE))
                 .isInstanceOf(DecodeException.class)

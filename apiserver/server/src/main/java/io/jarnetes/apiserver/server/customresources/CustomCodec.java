@@ -113,11 +113,6 @@ record CustomCodec(TreeCodec codec, Function<GroupVersionKind, @Nullable CustomV
     }
 
     @Override
-    public byte[] watchFrame(String eventType, byte[] object) {
-        return codec.watchFrame(eventType, object);
-    }
-
-    @Override
     public boolean hasProtobuf(GroupVersionKind kind) {
         return codec.hasProtobuf(kind);
     }

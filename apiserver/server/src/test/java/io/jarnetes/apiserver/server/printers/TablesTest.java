@@ -130,13 +130,6 @@ class TablesTest {
         assertThat(names).containsExactly("a", "b");
     }
 
-    @Test
-    void readsIncludeObject() {
-        assertThat(IncludeObject.of("")).contains(IncludeObject.METADATA);
-        assertThat(IncludeObject.of("None")).contains(IncludeObject.NONE);
-        assertThat(IncludeObject.of("Foo")).isEmpty();
-    }
-
     @ParameterizedTest
     @CsvSource({
         "-3, <invalid>",

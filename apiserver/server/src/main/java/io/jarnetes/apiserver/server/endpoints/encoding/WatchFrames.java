@@ -90,7 +90,7 @@ public final class WatchFrames {
         return frame;
     }
 
-    private static byte[] protobufFrame(String type, byte[] object) {
+    static byte[] protobufFrame(String type, byte[] object) {
         ByteArrayOutputStream extension = new ByteArrayOutputStream(object.length + 8);
         extension.write(RAW_TAG);
         varint(extension, object.length);
