@@ -259,6 +259,12 @@
         </dependency>
         <dependency>
           <groupId>io.jarnetes</groupId>
+          <artifactId>etcd-server</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.jarnetes</groupId>
           <artifactId>pki</artifactId>
           <type>test-jar</type>
           <scope>test</scope>

@@ -7,8 +7,8 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdClientConfig;
 import io.jarnetes.etcd.server.EtcdServer;
-import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
+import io.jarnetes.etcd.server.program.TestConfigs;
 import io.jarnetes.tests.support.TestPorts;
 import java.net.URI;
 import java.nio.file.Path;
@@ -29,7 +29,8 @@ final class LargeValuesTest {
         URI peer = URI.create("http://127.0.0.1:" + ports.get(1));
         try (EtcdRuntime runtime = EtcdRuntime.create(1);
                 EtcdServer server =
-                        EtcdServer.start(EtcdConfig.of("m", dir, url, peer), runtime, Log.none());
+                        EtcdServer.start(
+                                TestConfigs.member("m", dir, url, peer), runtime, Log.none());
                 EtcdClient client =
                         new EtcdClient(EtcdClientConfig.of(List.of(url), null), runtime.loops())) {
             server.awaitReady(READY_MILLIS);

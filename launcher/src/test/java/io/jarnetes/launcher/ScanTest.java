@@ -13,6 +13,7 @@ import io.jarnetes.etcd.server.EtcdServer;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
+import io.jarnetes.etcd.server.program.TestConfigs;
 import io.jarnetes.tests.support.TestPorts;
 import java.net.URI;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ final class ScanTest {
         List<Integer> ports = TestPorts.take(2);
         URI url = URI.create("http://127.0.0.1:" + ports.get(0));
         URI peer = URI.create("http://127.0.0.1:" + ports.get(1));
-        EtcdConfig config = EtcdConfig.of("m", dir, url, peer).withCompatibility(version);
+        EtcdConfig config = TestConfigs.member("m", dir, url, peer).withCompatibility(version);
         try (EtcdRuntime runtime = EtcdRuntime.create(1);
                 EtcdServer server = EtcdServer.start(config, runtime, Log.none());
                 EtcdClient client =

@@ -4,7 +4,6 @@ import io.jarnetes.kubeclient.component.LeaderElector;
 import io.jarnetes.kubeclient.component.ServingConfig;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.scheduler.framework.Profile;
-import io.jarnetes.scheduler.plugins.DefaultPlugins;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,48 +34,5 @@ public record SchedulerConfig(
 
     public SchedulerConfig {
         profiles = List.copyOf(profiles);
-    }
-
-    /**
-     * A configuration with upstream's defaults.
-     *
-     * @param identity of the Lease's holder: {@code <host>_<uuid>}
-     */
-    public static SchedulerConfig of(KubeConfig kubeconfig, String identity) {
-        int end = identity.indexOf('_');
-        return new SchedulerConfig(
-                kubeconfig,
-                LeaderElector.Settings.of("kube-scheduler", identity),
-                null,
-                List.of(DefaultPlugins.profile()),
-                Duration.ofSeconds(1),
-                Duration.ofSeconds(10),
-                LONGEST_UNSCHEDULABLE,
-                end < 0 ? identity : identity.substring(0, end));
-    }
-
-    /** The same configuration without a Lease. */
-    public SchedulerConfig alone() {
-        return new SchedulerConfig(
-                kubeconfig,
-                null,
-                serving,
-                profiles,
-                firstBackoff,
-                lastBackoff,
-                longestUnschedulable,
-                host);
-    }
-
-    public SchedulerConfig withBackoff(Duration first, Duration last) {
-        return new SchedulerConfig(
-                kubeconfig,
-                leaderElection,
-                serving,
-                profiles,
-                first,
-                last,
-                longestUnschedulable,
-                host);
     }
 }

@@ -7,6 +7,7 @@ import io.jarnetes.kubeclient.FakeCluster;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.scheduler.plugins.DefaultPlugins;
 import io.jarnetes.tests.support.Scrape;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,9 +37,15 @@ final class SchedulerWorld extends FakeCluster {
     private Scheduler start() {
         try {
             return Scheduler.start(
-                    SchedulerConfig.of(server().config(), "host_id")
-                            .alone()
-                            .withBackoff(Duration.ofMillis(10), Duration.ofMillis(100)),
+                    new SchedulerConfig(
+                            server().config(),
+                            null,
+                            null,
+                            List.of(DefaultPlugins.profile()),
+                            Duration.ofMillis(10),
+                            Duration.ofMillis(100),
+                            SchedulerConfig.LONGEST_UNSCHEDULABLE,
+                            "host"),
                     time(),
                     Log.none());
         } catch (IOException e) {

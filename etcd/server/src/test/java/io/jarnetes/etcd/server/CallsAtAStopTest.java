@@ -21,6 +21,7 @@ import io.jarnetes.etcd.proto.v3electionpb.LeaderRequest;
 import io.jarnetes.etcd.proto.v3lockpb.LockGrpc;
 import io.jarnetes.etcd.proto.v3lockpb.LockRequest;
 import io.jarnetes.etcd.server.config.EtcdConfig;
+import io.jarnetes.etcd.server.program.TestConfigs;
 import io.jarnetes.pki.SelfSigned;
 import io.jarnetes.tests.support.Eventually;
 import java.net.URI;
@@ -73,7 +74,7 @@ class CallsAtAStopTest {
         Path cert = dir.resolve("cert.pem");
         Path key = dir.resolve("key.pem");
         SelfSigned.ensure(cert, key, List.of("127.0.0.1"), Clock.systemUTC(), new SecureRandom());
-        EtcdConfig.Tls tls = EtcdConfig.Tls.of(cert, key, cert);
+        EtcdConfig.Tls tls = TestConfigs.mutualTls(cert, key, cert);
         try (TestCluster cluster = new TestCluster(dir, 2, scheme, c -> c.withTls(tls, tls))) {
             cluster.startAll();
             URI url = cluster.endpoints().getFirst();

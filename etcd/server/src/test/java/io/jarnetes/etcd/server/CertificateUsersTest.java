@@ -13,6 +13,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
+import io.jarnetes.etcd.server.program.TestConfigs;
 import io.jarnetes.etcd.server.tls.ServedTls;
 import io.jarnetes.pki.CertificateAuthority;
 import java.net.URI;
@@ -33,7 +34,7 @@ class CertificateUsersTest {
         CertificateAuthority authority = TestPki.authority("ca");
         TestPki.bundle(ca, authority);
         TestPki.identity(authority, cert, key, "127.0.0.1");
-        EtcdConfig.Tls tls = EtcdConfig.Tls.of(cert, key, ca);
+        EtcdConfig.Tls tls = TestConfigs.mutualTls(cert, key, ca);
         try (TestCluster cluster =
                 new TestCluster(dir, 1, "https", c -> c.withTls(tls, tls)).startAll()) {
             URI url = cluster.endpoints().getFirst();

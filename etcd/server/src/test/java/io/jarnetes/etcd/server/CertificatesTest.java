@@ -11,6 +11,7 @@ import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdException;
 import io.jarnetes.etcd.client.kv.Keys;
 import io.jarnetes.etcd.server.config.EtcdConfig;
+import io.jarnetes.etcd.server.program.TestConfigs;
 import io.jarnetes.pki.Algorithm;
 import io.jarnetes.pki.CertificateAuthority;
 import io.jarnetes.pki.Profile;
@@ -48,7 +49,7 @@ class CertificatesTest {
     }
 
     private EtcdConfig.Tls tls() {
-        return EtcdConfig.Tls.of(file("cert.pem"), file("key.pem"), file("ca.pem"));
+        return TestConfigs.mutualTls(file("cert.pem"), file("key.pem"), file("ca.pem"));
     }
 
     /** All members change to another authority, file by file and without a restart. */

@@ -8,6 +8,7 @@ import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.config.MemberOptions;
 import io.jarnetes.etcd.server.config.MemberOptions.Checks;
 import io.jarnetes.etcd.server.config.MemberOptions.Feature;
+import io.jarnetes.etcd.server.program.TestConfigs;
 import io.jarnetes.etcd.storage.alarm.AlarmStore.Alarm;
 import io.jarnetes.etcd.storage.alarm.AlarmStore.AlarmType;
 import io.jarnetes.etcd.storage.backend.Bucket;
@@ -33,7 +34,7 @@ class CorruptionCheckerTest {
     }
 
     static MemberOptions options(Duration corrupt, Feature... features) {
-        MemberOptions usual = MemberOptions.DEFAULT;
+        MemberOptions usual = TestConfigs.defaultOptions();
         return new MemberOptions(
                 usual.http(),
                 usual.keepAlive(),

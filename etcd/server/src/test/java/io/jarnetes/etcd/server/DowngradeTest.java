@@ -12,9 +12,9 @@ import io.jarnetes.etcd.client.kv.Keys;
 import io.jarnetes.etcd.proto.etcdserverpb.DowngradeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.DowngradeRequest.DowngradeAction;
 import io.jarnetes.etcd.proto.etcdserverpb.MaintenanceGrpc;
-import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.server.member.EtcdMember;
+import io.jarnetes.etcd.server.program.TestConfigs;
 import io.jarnetes.tests.support.Eventually;
 import java.net.URI;
 import java.nio.file.Path;
@@ -83,7 +83,7 @@ class DowngradeTest {
         var place = RunningProgram.Place.free(dir);
         int added =
                 cluster.add(
-                        EtcdConfig.of("new", place.data(), place.client(), place.peer())
+                        TestConfigs.member("new", place.data(), place.client(), place.peer())
                                 .withExistingCluster(
                                         Map.of(
                                                 "new",

@@ -17,6 +17,7 @@ import io.jarnetes.etcd.client.kv.Op;
 import io.jarnetes.etcd.client.kv.RangeOptions;
 import io.jarnetes.etcd.raft.message.ConfChangeType;
 import io.jarnetes.etcd.server.config.EtcdConfig;
+import io.jarnetes.etcd.server.program.TestConfigs;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.membership.MemberJson;
 import io.jarnetes.etcd.storage.membership.MembershipException;
@@ -201,7 +202,7 @@ class EtcdServerTest {
         Path key = dir.resolve("key.pem");
         SelfSigned.ensure(cert, key, List.of("127.0.0.1"), Clock.systemUTC(), new SecureRandom());
         // The file has the certificate and its authority, so it can be used for both options.
-        EtcdConfig.Tls tls = EtcdConfig.Tls.of(cert, key, cert);
+        EtcdConfig.Tls tls = TestConfigs.mutualTls(cert, key, cert);
         try (TestCluster cluster =
                 new TestCluster(dir, 3, "https", config -> config.withTls(tls, tls)).startAll()) {
             SslContext context = ClientTls.fromPem(cert, cert, key);
@@ -226,7 +227,7 @@ class EtcdServerTest {
             URI peerUrl = TestCluster.url("http", ports.get(1));
             var added = await(admin(client).add(List.of(peerUrl.toString()), true));
             EtcdConfig config =
-                    EtcdConfig.of("joined", dir.resolve("joined"), clientUrl, peerUrl)
+                    TestConfigs.member("joined", dir.resolve("joined"), clientUrl, peerUrl)
                             .withExistingCluster(
                                     java.util.Map.of(
                                             "m0",

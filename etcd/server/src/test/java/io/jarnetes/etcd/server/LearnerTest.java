@@ -5,7 +5,7 @@ import static io.jarnetes.etcd.client.EtcdClient.await;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.etcd.client.EtcdClient;
-import io.jarnetes.etcd.server.config.EtcdConfig;
+import io.jarnetes.etcd.server.program.TestConfigs;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ class LearnerTest {
                     .hasMessageEndingWith("which is in sync with leader");
             assertThatThrownBy(() -> await(admin(leader).moveLeader(id)))
                     .hasMessage("etcdserver: bad leader transferee");
-            cluster.add(EtcdConfig.of("new", place.data(), place.client(), place.peer()));
+            cluster.add(TestConfigs.member("new", place.data(), place.client(), place.peer()));
             cluster.configure(1, c -> c.withExistingCluster(cluster.initial(0, 1), "test"));
             cluster.start(1);
             assertThatThrownBy(

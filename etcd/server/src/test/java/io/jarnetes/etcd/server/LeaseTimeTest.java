@@ -12,6 +12,7 @@ import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.http.V2Routes;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
+import io.jarnetes.etcd.server.program.TestConfigs;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.TestPorts;
 import java.net.URI;
@@ -32,7 +33,8 @@ class LeaseTimeTest {
         List<Integer> ports = TestPorts.take(2);
         URI url = TestCluster.url("http", ports.get(0));
         EtcdConfig config =
-                EtcdConfig.of("m", dir.resolve("m"), url, TestCluster.url("http", ports.get(1)));
+                TestConfigs.member(
+                        "m", dir.resolve("m"), url, TestCluster.url("http", ports.get(1)));
         ServerTime time = new ServerTime();
         try (EtcdRuntime runtime = EtcdRuntime.create(1);
                 EtcdServer server =

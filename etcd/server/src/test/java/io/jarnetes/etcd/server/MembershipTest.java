@@ -15,6 +15,7 @@ import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
 import io.jarnetes.etcd.server.peer.Transport;
+import io.jarnetes.etcd.server.program.TestConfigs;
 import io.jarnetes.etcd.server.tasks.PeerClient;
 import io.jarnetes.etcd.server.tasks.Reconfiguration;
 import io.jarnetes.etcd.storage.membership.Member;
@@ -377,7 +378,7 @@ class MembershipTest {
         initial.put(name, List.of(peer.toString()));
         EtcdConfig config =
                 lax(
-                        EtcdConfig.of(
+                        TestConfigs.member(
                                         name,
                                         dir.resolve(name),
                                         TestCluster.url("http", ports.get(0)),

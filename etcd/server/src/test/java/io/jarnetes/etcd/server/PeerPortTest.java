@@ -8,6 +8,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
+import io.jarnetes.etcd.server.program.TestConfigs;
 import io.jarnetes.etcd.server.tasks.ForwardedCaller;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import java.io.IOException;
@@ -129,9 +130,9 @@ class PeerPortTest {
     @Test
     void aForwardedNameCountsOnlyFromVerifiedPeers() {
         var headers = new DefaultHttpHeaders().set("X-Jarnetes-Common-Name", "root");
-        EtcdConfig.Tls tls = EtcdConfig.Tls.of(Path.of("crt"), Path.of("key"), Path.of("ca"));
+        EtcdConfig.Tls tls = TestConfigs.mutualTls(Path.of("crt"), Path.of("key"), Path.of("ca"));
         EtcdConfig secure =
-                EtcdConfig.of("m", Path.of("m"), url, TestCluster.url("https", url.getPort()));
+                TestConfigs.member("m", Path.of("m"), url, TestCluster.url("https", url.getPort()));
         assertThat(List.of(cluster.config(0).withTls(tls, tls), secure, secure.withTls(tls, tls)))
                 .map(config -> ForwardedCaller.of(headers, config).commonName())
                 .containsExactly("", "", "root");

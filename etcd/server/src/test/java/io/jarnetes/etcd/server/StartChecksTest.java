@@ -10,6 +10,7 @@ import io.jarnetes.etcd.server.apply.Stores;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.server.program.Extras;
+import io.jarnetes.etcd.server.program.TestConfigs;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.backend.BackendOptions;
 import io.jarnetes.etcd.storage.bbolt.Options;
@@ -89,7 +90,7 @@ class StartChecksTest {
 
     private int newcomer(TestCluster cluster) throws IOException {
         var place = RunningProgram.Place.free(dir);
-        int i = cluster.add(EtcdConfig.of("new", place.data(), place.client(), place.peer()));
+        int i = cluster.add(TestConfigs.member("new", place.data(), place.client(), place.peer()));
         cluster.configure(i, c -> c.withExistingCluster(cluster.initial(0, i), "test"));
         return i;
     }

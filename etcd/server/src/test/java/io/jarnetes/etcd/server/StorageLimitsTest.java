@@ -21,6 +21,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.WatchResponse;
 import io.jarnetes.etcd.proto.mvccpb.Event;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.MemberOptions;
+import io.jarnetes.etcd.server.program.TestConfigs;
 import io.jarnetes.etcd.storage.bbolt.Db;
 import io.jarnetes.etcd.storage.bbolt.Options;
 import io.jarnetes.etcd.storage.disk.Disk;
@@ -122,7 +123,7 @@ class StorageLimitsTest {
             cluster.start(0);
             assertThat(await(admin(client).status()).getDbSize()).isGreaterThan(1 << 20);
             cluster.stop(0);
-            MemberOptions usual = MemberOptions.DEFAULT;
+            MemberOptions usual = TestConfigs.defaultOptions();
             MemberOptions.Checks checks = usual.checks();
             cluster.configure(
                     0,

@@ -9,6 +9,7 @@ import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.server.http.V2Routes;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
+import io.jarnetes.etcd.server.program.TestConfigs;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.TestPorts;
 import io.netty.handler.ssl.SslContext;
@@ -56,7 +57,7 @@ public final class TestCluster implements AutoCloseable {
         for (int i = 0; i < members; i++) {
             configs.add(
                     change.apply(
-                            EtcdConfig.of(
+                            TestConfigs.member(
                                             "m" + i,
                                             dir.resolve("m" + i),
                                             url(scheme, ports.get(2 * i)),

@@ -39,19 +39,7 @@ public final class LeaderElector {
             String identity,
             Duration leaseDuration,
             Duration renewDeadline,
-            Duration retryPeriod) {
-
-        /** Upstream's times: 15 s, 10 s, 2 s. */
-        public static Settings of(String name, String identity) {
-            return new Settings(
-                    "kube-system",
-                    name,
-                    identity,
-                    Duration.ofSeconds(15),
-                    Duration.ofSeconds(10),
-                    Duration.ofSeconds(2));
-        }
-    }
+            Duration retryPeriod) {}
 
     private static final Duration UNREACHABLE_PERIOD = Duration.ofMillis(25);
 

@@ -13,9 +13,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration of a member. Names, meanings and defaults are those of etcd's flags. {@link
- * #of} makes one that the {@code with} methods change; the program {@code etcd} makes one from its
- * flags.
+ * The configuration of a member. Names, meanings and defaults are those of etcd's flags.
  *
  * @param walDir null for {@code member/wal} in the data directory
  * @param timing ticks and time-outs
@@ -208,11 +206,6 @@ public record EtcdConfig(
                         Admission.ALL,
                         io.jarnetes.base.tls.Tls.Protocol.DEFAULT);
 
-        public static Tls of(Path cert, Path key, Path trustedCa) {
-            return new Tls(
-                    cert, key, trustedCa, true, false, null, NONE.admission(), NONE.protocol());
-        }
-
         /** The same settings with another certificate. */
         public Tls withIdentity(Path otherCert, Path otherKey) {
             return new Tls(
@@ -267,53 +260,6 @@ public record EtcdConfig(
      * @param token {@code simple}, or {@code jwt,...}
      */
     public record Auth(String token, int bcryptCost, int tokenTtlSeconds) {}
-
-    /** A cluster of one member with upstream's defaults and these URLs. */
-    public static EtcdConfig of(String name, Path dataDir, URI client, URI peer) {
-        return new EtcdConfig(
-                name,
-                dataDir,
-                null,
-                new Urls(
-                        List.of(peer),
-                        List.of(client),
-                        List.of(),
-                        List.of(),
-                        List.of(peer),
-                        List.of(client)),
-                new Cluster(
-                        Map.of(name, List.of(peer.toString())),
-                        false,
-                        "etcd-cluster",
-                        true,
-                        false,
-                        1),
-                new Timing(
-                        Duration.ofMillis(100),
-                        Duration.ofMillis(1000),
-                        true,
-                        Duration.ofMinutes(10),
-                        Duration.ofMillis(100)),
-                new Storage(
-                        10_000,
-                        5_000,
-                        5,
-                        5,
-                        0,
-                        null,
-                        Duration.ofMillis(100),
-                        10_000,
-                        1_000,
-                        Duration.ofMillis(10),
-                        false),
-                new Limits(128, 1_572_864, Integer.MAX_VALUE),
-                Tls.NONE,
-                Tls.NONE,
-                new Auth("simple", 10, 300),
-                Compatibility.V3_6,
-                false,
-                MemberOptions.DEFAULT);
-    }
 
     /** The same member in a new cluster of these names and peer URLs. */
     public EtcdConfig withInitialCluster(Map<String, List<String>> initial, String token) {
@@ -380,7 +326,6 @@ public record EtcdConfig(
         private final EtcdConfig from;
         private Urls urls;
         private Cluster cluster;
-        private Timing timing;
         private Storage storage;
         private Tls clientTls;
         private Tls peerTls;
@@ -391,7 +336,6 @@ public record EtcdConfig(
             this.from = from;
             urls = from.urls;
             cluster = from.cluster;
-            timing = from.timing;
             storage = from.storage;
             clientTls = from.clientTls;
             peerTls = from.peerTls;
@@ -406,7 +350,7 @@ public record EtcdConfig(
                     from.walDir,
                     urls,
                     cluster,
-                    timing,
+                    from.timing,
                     storage,
                     from.limits,
                     clientTls,

@@ -44,19 +44,6 @@ public record MemberOptions(
         SERVED
     }
 
-    /** Upstream's defaults. */
-    public static final MemberOptions DEFAULT =
-            new MemberOptions(
-                    new HttpAccess(List.of("*"), List.of("*"), true),
-                    new KeepAlive(
-                            Duration.ofSeconds(5), Duration.ofHours(2), Duration.ofSeconds(20)),
-                    new Checks(Duration.ZERO, Duration.ofMinutes(1), 0),
-                    Set.of(),
-                    V2Api.KEPT,
-                    false,
-                    Duration.ofMillis(300),
-                    Duration.ofDays(365));
-
     public MemberOptions {
         features = Set.copyOf(features);
     }

@@ -11,6 +11,7 @@ import io.jarnetes.etcd.server.apply.ServerException;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.jarnetes.etcd.server.program.EtcdProgram;
+import io.jarnetes.etcd.server.program.TestConfigs;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.TestPorts;
 import java.io.ByteArrayOutputStream;
@@ -49,7 +50,7 @@ class StopTest {
         try (EtcdRuntime runtime = EtcdRuntime.create(1)) {
             for (int i = 0; i < 10; i++) {
                 EtcdConfig config =
-                        EtcdConfig.of(
+                        TestConfigs.member(
                                 "m",
                                 dir.resolve("m" + i),
                                 TestCluster.url("http", ports.get(0)),

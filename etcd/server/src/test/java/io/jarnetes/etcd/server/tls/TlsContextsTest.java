@@ -6,6 +6,7 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.etcd.server.TestPki;
 import io.jarnetes.etcd.server.config.EtcdConfig;
+import io.jarnetes.etcd.server.program.TestConfigs;
 import io.jarnetes.pki.CertificateAuthority;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -109,13 +110,13 @@ class TlsContextsTest {
                         .get()
                         .newEngine(ByteBufAllocator.DEFAULT);
         assertThat(engine.getNeedClientAuth() || engine.getWantClientAuth()).isFalse();
-        assertThat(connect(EtcdConfig.Tls.of(cert, key, bundle), auto.withIdentity(cert, key)))
+        assertThat(connect(TestConfigs.mutualTls(cert, key, bundle), auto.withIdentity(cert, key)))
                 .startsWith("remote error: tls: certificate required");
     }
 
     @Test
     void aRefusedNameIsABadCertificate() {
-        EtcdConfig.Tls own = EtcdConfig.Tls.of(cert, key, bundle);
+        EtcdConfig.Tls own = TestConfigs.mutualTls(cert, key, bundle);
         assertThat(
                         connect(
                                 own,

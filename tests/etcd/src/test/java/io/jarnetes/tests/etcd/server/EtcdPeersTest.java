@@ -6,6 +6,7 @@ import io.jarnetes.etcd.server.EtcdServer;
 import io.jarnetes.etcd.server.TestCluster;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
+import io.jarnetes.etcd.server.program.TestConfigs;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.tests.support.UpstreamPrograms;
@@ -148,7 +149,7 @@ class EtcdPeersTest {
     void aDirectoryOfDebiansEtcdWithSnapshotsIsOpened() throws Exception {
         List<Integer> ports = TestPorts.take(2);
         EtcdConfig config =
-                EtcdConfig.of(
+                TestConfigs.member(
                                 "m0",
                                 dir.resolve("m0"),
                                 TestCluster.url("http", ports.get(0)),

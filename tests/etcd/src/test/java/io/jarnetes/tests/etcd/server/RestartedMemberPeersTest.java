@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.etcd.server.TestCluster;
 import io.jarnetes.etcd.server.config.EtcdConfig;
+import io.jarnetes.etcd.server.program.TestConfigs;
 import io.jarnetes.pki.SelfSigned;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.UpstreamPrograms;
@@ -71,7 +72,7 @@ class RestartedMemberPeersTest {
         Path cert = dir.resolve("cert.pem");
         Path key = dir.resolve("key.pem");
         SelfSigned.ensure(cert, key, List.of("127.0.0.1"), Clock.systemUTC(), new SecureRandom());
-        EtcdConfig.Tls tls = EtcdConfig.Tls.of(cert, key, cert);
+        EtcdConfig.Tls tls = TestConfigs.mutualTls(cert, key, cert);
         try (TestCluster cluster = new TestCluster(dir, 1, scheme, c -> c.withTls(tls, tls))) {
             cluster.startAll();
             List<Path> watches = new ArrayList<>();

@@ -14,6 +14,7 @@ import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.scheduler.Scheduler;
 import io.jarnetes.scheduler.SchedulerConfig;
+import io.jarnetes.scheduler.plugins.DefaultPlugins;
 import io.jarnetes.tests.kubernetes.histories.Action.Request;
 import io.jarnetes.tests.kubernetes.histories.Journal.Change;
 import io.jarnetes.text.flags.FlagException;
@@ -90,17 +91,26 @@ final class OurCluster implements Settler.Server, AutoCloseable {
                             time.monotonic(),
                             log);
             settler.follow(manager.supervisor());
-            scheduler =
-                    Scheduler.start(
-                            SchedulerConfig.of(cluster.config("kube-scheduler"), "host").alone(),
-                            time,
-                            log);
+            scheduler = Scheduler.start(schedulerConfig(), time, log);
             settler.follow(scheduler.supervisor());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         // The garbage collector begins a second after the other controllers.
         pass(Duration.ofSeconds(1));
+    }
+
+    /** Upstream's defaults, without a Lease. */
+    private SchedulerConfig schedulerConfig() {
+        return new SchedulerConfig(
+                cluster.config("kube-scheduler"),
+                null,
+                null,
+                List.of(DefaultPlugins.profile()),
+                Duration.ofSeconds(1),
+                Duration.ofSeconds(10),
+                Duration.ofMinutes(5),
+                "host");
     }
 
     private void stop() {
