@@ -1,5 +1,6 @@
 package io.jarnetes.kubeclient;
 
+import io.jarnetes.base.tls.AnyCertificate;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.net.Urls;
 import io.jarnetes.net.kubeconfig.Credentials;
@@ -38,7 +39,7 @@ final class ClientTls {
     private static SslContext context(
             Tls.@Nullable Identity identity, @Nullable List<X509Certificate> authorities) {
         return authorities == null
-                ? Tls.client(identity, new AnyServer(), PROTOCOLS)
+                ? Tls.client(identity, new AnyCertificate(), PROTOCOLS)
                 : Tls.client(identity, authorities, PROTOCOLS);
     }
 }

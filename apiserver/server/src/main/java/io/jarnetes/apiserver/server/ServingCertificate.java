@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server;
 
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.tls.AltNames;
 import io.jarnetes.base.tls.Followed;
 import io.jarnetes.base.tls.Subjects;
 import io.jarnetes.base.tls.Tls;
@@ -12,11 +13,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -27,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The server's certificate: the given one, or one that it makes and keeps in --cert-dir. */
 final class ServingCertificate {
-
-    private static final Integer DNS_NAME = 2;
 
     private final Supplier<SslContext> contexts;
     private final List<Supplier<Named>> named;
@@ -107,16 +104,7 @@ final class ServingCertificate {
         if (!Subjects.commonName(certificate).isEmpty()) {
             hosts.add(Subjects.commonName(certificate));
         }
-        try {
-            Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-            for (List<?> name : names == null ? List.<List<?>>of() : names) {
-                if (name.getFirst().equals(DNS_NAME)) {
-                    hosts.add(String.valueOf(name.get(1)));
-                }
-            }
-        } catch (CertificateParsingException e) {
-            // The certificate has no readable host names.
-        }
+        hosts.addAll(AltNames.of(certificate).dns());
         return hosts;
     }
 

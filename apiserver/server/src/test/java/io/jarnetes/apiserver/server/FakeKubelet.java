@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.jarnetes.base.tls.AnyCertificate;
 import io.jarnetes.base.tls.Subjects;
 import io.jarnetes.base.tls.Tls;
 import java.io.IOException;
@@ -51,7 +52,7 @@ public final class FakeKubelet implements AutoCloseable {
     }
 
     public FakeKubelet(Tls.Identity identity) throws IOException {
-        tls = TestIdentity.context(identity, new AnyServer());
+        tls = TestIdentity.context(identity, new AnyCertificate());
         listener.setSoTimeout(PATIENCE_MILLIS);
     }
 

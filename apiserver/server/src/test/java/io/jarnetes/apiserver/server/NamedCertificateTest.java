@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.tls.AnyCertificate;
 import io.jarnetes.pki.SelfSigned;
 import io.jarnetes.tests.support.Eventually;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ class NamedCertificateTest {
 
     static String shown(ServedApi api, String host) throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, new TrustManager[] {new AnyServer()}, new SecureRandom());
+        context.init(null, new TrustManager[] {new AnyCertificate()}, new SecureRandom());
         int port = api.url().getPort();
         try (SSLSocket socket =
                 (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", port)) {

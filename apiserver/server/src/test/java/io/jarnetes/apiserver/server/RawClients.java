@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.jarnetes.base.tls.AnyCertificate;
 import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.DataInputStream;
@@ -81,7 +82,7 @@ final class RawClients implements AutoCloseable {
     /** Opens a connection of HTTP/2 that never widens a window. */
     Socket http2() throws IOException, GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, new TrustManager[] {new AnyServer()}, null);
+        context.init(null, new TrustManager[] {new AnyCertificate()}, null);
         SSLSocket socket =
                 (SSLSocket)
                         context.getSocketFactory().createSocket(send(""), "127.0.0.1", port, true);

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server;
 
+import io.jarnetes.base.tls.AnyCertificate;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,7 +31,7 @@ public final class ServedClient implements AutoCloseable {
         this.server = server;
         try {
             SSLContext tls = SSLContext.getInstance("TLS");
-            tls.init(null, new TrustManager[] {new AnyServer()}, new SecureRandom());
+            tls.init(null, new TrustManager[] {new AnyCertificate()}, new SecureRandom());
             client = HttpClient.newBuilder().sslContext(tls).build();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);

@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.tls.AnyCertificate;
 import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.net.Socket;
@@ -50,7 +51,7 @@ class ServedSocketTest {
 
     private Socket tls() throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, new TrustManager[] {new AnyServer()}, new SecureRandom());
+        context.init(null, new TrustManager[] {new AnyCertificate()}, new SecureRandom());
         return context.getSocketFactory().createSocket("127.0.0.1", api.url().getPort());
     }
 

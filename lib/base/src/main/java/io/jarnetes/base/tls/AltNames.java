@@ -1,13 +1,19 @@
 package io.jarnetes.base.tls;
 
+import io.netty.util.NetUtil;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** The kinds of subject alternative names that Go knows, of one certificate. */
-record AltNames(List<String> dns, List<String> emails, List<String> uris, List<String> addresses) {
+/**
+ * The kinds of subject alternative names that Go knows, of one certificate.
+ *
+ * @param addresses in Go's notation, such as {@code ::1}
+ */
+public record AltNames(
+        List<String> dns, List<String> emails, List<String> uris, List<String> addresses) {
 
     static final String EXTENSION = "2.5.29.17";
 
@@ -17,7 +23,7 @@ record AltNames(List<String> dns, List<String> emails, List<String> uris, List<S
     private static final int IP = 7;
 
     /** Empty lists where there are none, or where they can't be parsed. */
-    static AltNames of(X509Certificate certificate) {
+    public static AltNames of(X509Certificate certificate) {
         AltNames names =
                 new AltNames(
                         new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
@@ -33,7 +39,7 @@ record AltNames(List<String> dns, List<String> emails, List<String> uris, List<S
                 case EMAIL -> names.emails.add(text);
                 case DNS -> names.dns.add(text);
                 case URI -> names.uris.add(text);
-                case IP -> names.addresses.add(text);
+                case IP -> names.addresses.add(shortest(text));
                 default -> {
                     // Directory names and other kinds, which Go ignores.
                 }
@@ -44,5 +50,10 @@ record AltNames(List<String> dns, List<String> emails, List<String> uris, List<S
 
     boolean isEmpty() {
         return dns.isEmpty() && emails.isEmpty() && uris.isEmpty() && addresses.isEmpty();
+    }
+
+    private static String shortest(String address) {
+        byte[] bytes = NetUtil.createByteArrayFromIpAddressString(address);
+        return bytes == null ? address : NetUtil.bytesToIpAddress(bytes);
     }
 }

@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Whether a certificate names a host, by subject alternative names alone (Go ignores the common
@@ -33,10 +32,7 @@ final class Hosts {
                         ? names.dns().stream().anyMatch(name -> matches(name, bare))
                         : names.addresses().stream().anyMatch(name -> same(name, address));
         if (!named) {
-            List<String> all =
-                    address == null
-                            ? names.dns()
-                            : names.addresses().stream().map(Hosts::shortest).toList();
+            List<String> all = address == null ? names.dns() : names.addresses();
             throw new CertificateException(
                     all.isEmpty()
                             ? none(address != null, bare)
@@ -57,11 +53,6 @@ final class Hosts {
 
     private static boolean same(String name, byte[] address) {
         return Arrays.equals(NetUtil.createByteArrayFromIpAddressString(name), address);
-    }
-
-    private static String shortest(String address) {
-        byte @Nullable [] bytes = NetUtil.createByteArrayFromIpAddressString(address);
-        return bytes == null ? address : NetUtil.bytesToIpAddress(bytes);
     }
 
     /** A star stands for exactly one label, the leftmost. */

@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.tls;
 
+import io.jarnetes.base.tls.AltNames;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -21,14 +22,14 @@ public record ClientHosts(HostResolver resolver, Executor blocking) {
 
     /** Whether the check needs no look-up, so that it can't block. */
     static boolean isPlain(X509Certificate certificate, InetAddress from) {
-        return AltNames.dns(certificate).isEmpty()
-                || AltNames.ip(certificate).contains(NetUtil.toAddressString(from));
+        return AltNames.of(certificate).dns().isEmpty()
+                || AltNames.of(certificate).addresses().contains(NetUtil.toAddressString(from));
     }
 
     /** Upstream's text for refusing the client; null if it is accepted. */
     @Nullable String refusal(X509Certificate certificate, InetAddress from) {
-        List<String> addresses = AltNames.ip(certificate);
-        List<String> names = AltNames.dns(certificate);
+        List<String> addresses = AltNames.of(certificate).addresses();
+        List<String> names = AltNames.of(certificate).dns();
         String host = NetUtil.toAddressString(from);
         if (addresses.contains(host) || (addresses.isEmpty() && names.isEmpty())) {
             return null;

@@ -2,6 +2,7 @@ package io.jarnetes.etcd.server.tls;
 
 import io.jarnetes.base.Load;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.tls.AltNames;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
@@ -170,9 +171,9 @@ public final class Rejections extends ChannelInboundHandlerAdapter {
                 found =
                         found.with(
                                 "ip-addresses",
-                                AltNames.ip(refused.certificate()),
+                                AltNames.of(refused.certificate()).addresses(),
                                 "dns-names",
-                                AltNames.dns(refused.certificate()));
+                                AltNames.of(refused.certificate()).dns());
             }
         }
         found.warn(message, "error", HandshakeErrors.text(why));

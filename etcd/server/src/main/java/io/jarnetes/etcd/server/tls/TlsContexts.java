@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.tls;
 
+import io.jarnetes.base.tls.AnyCertificate;
 import io.jarnetes.base.tls.Followed;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.etcd.server.config.EtcdConfig;
@@ -112,38 +113,5 @@ public final class TlsContexts {
     private List<Path> files(Path certificate, Path key) {
         Path ca = config.trustedCa();
         return ca == null ? List.of(certificate, key) : List.of(certificate, key, ca);
-    }
-
-    /**
-     * For {@code --peer-auto-tls}: like in upstream, connections are encrypted, but no certificate
-     * is verified.
-     */
-    private static final class AnyCertificate extends X509ExtendedTrustManager {
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type) {}
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type) {}
-
-        @Override
-        public void checkClientTrusted(
-                X509Certificate[] chain, String type, java.net.Socket socket) {}
-
-        @Override
-        public void checkServerTrusted(
-                X509Certificate[] chain, String type, java.net.Socket socket) {}
-
-        @Override
-        public void checkClientTrusted(
-                X509Certificate[] chain, String type, javax.net.ssl.SSLEngine engine) {}
-
-        @Override
-        public void checkServerTrusted(
-                X509Certificate[] chain, String type, javax.net.ssl.SSLEngine engine) {}
-
-        @Override
-        public X509Certificate[] getAcceptedIssuers() {
-            return new X509Certificate[0];
-        }
     }
 }

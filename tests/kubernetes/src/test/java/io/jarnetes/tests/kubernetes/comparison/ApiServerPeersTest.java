@@ -2,10 +2,10 @@ package io.jarnetes.tests.kubernetes.comparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.apiserver.server.AnyServer;
 import io.jarnetes.apiserver.server.ApiServer;
 import io.jarnetes.apiserver.server.options.ApiServerFlags;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.tls.AnyCertificate;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.text.pem.Pem;
@@ -46,7 +46,7 @@ class ApiServerPeersTest {
     void start() throws Exception {
         etcd = new UpstreamEtcd(dir);
         SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(null, new TrustManager[] {new AnyServer()}, new SecureRandom());
+        tls.init(null, new TrustManager[] {new AnyCertificate()}, new SecureRandom());
         client = HttpClient.newBuilder().sslContext(tls).build();
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(new ECGenParameterSpec("secp256r1"));

@@ -1,12 +1,15 @@
-package io.jarnetes.kubeclient;
+package io.jarnetes.base.tls;
 
 import java.net.Socket;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Checks nothing, because the user asked for {@code insecure-skip-tls-verify}. */
-final class AnyServer extends X509ExtendedTrustManager {
+/**
+ * Verifies nothing, for options such as {@code insecure-skip-tls-verify} and {@code
+ * --peer-auto-tls}. Connections are still encrypted.
+ */
+public final class AnyCertificate extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) {}
