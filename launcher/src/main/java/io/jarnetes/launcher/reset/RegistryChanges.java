@@ -2,6 +2,7 @@ package io.jarnetes.launcher.reset;
 
 import io.jarnetes.etcd.client.EtcdException;
 import io.jarnetes.etcd.client.WatchListener;
+import io.jarnetes.etcd.rpc.wire.Code;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import java.nio.charset.StandardCharsets;
@@ -141,8 +142,7 @@ final class RegistryChanges implements WatchListener {
         try {
             failure =
                     reason == null
-                            ? new EtcdException(
-                                    EtcdException.Code.CANCELLED, "the watch was closed")
+                            ? new EtcdException(Code.CANCELED, "the watch was closed")
                             : reason;
             heard.signalAll();
         } finally {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.jarnetes.etcd.client.EtcdException;
 import io.jarnetes.etcd.client.WatchListener.Event;
 import io.jarnetes.etcd.client.kv.KeyValue;
+import io.jarnetes.etcd.rpc.wire.Code;
 import io.jarnetes.tests.support.Eventually;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -61,7 +62,7 @@ class RegistryChangesTest {
 
     @Test
     void theEndOfTheWatchIsReported() {
-        changes.onClosed(0, new EtcdException(EtcdException.Code.UNAVAILABLE, "no member"));
+        changes.onClosed(0, new EtcdException(Code.UNAVAILABLE, "no member"));
         assertThatThrownBy(() -> quietAfter(1, () -> {})).hasMessage("no member");
     }
 }

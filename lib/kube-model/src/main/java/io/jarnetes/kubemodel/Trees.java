@@ -217,6 +217,12 @@ public final class Trees {
         return one.equals(Trees::leaves, other);
     }
 
+    /** Equality as in Go, where an integer differs from each floating-point number. */
+    public static boolean identical(JsonNode one, JsonNode other) {
+        return one.equals(
+                (a, b) -> a.isIntegralNumber() == b.isIntegralNumber() ? leaves(a, b) : 1, other);
+    }
+
     private static int leaves(JsonNode one, JsonNode other) {
         if (one.equals(other)) {
             return 0;

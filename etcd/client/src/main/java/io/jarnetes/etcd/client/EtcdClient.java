@@ -2,6 +2,7 @@ package io.jarnetes.etcd.client;
 
 import io.jarnetes.base.Futures;
 import io.jarnetes.etcd.client.grpc.Endpoints;
+import io.jarnetes.etcd.rpc.wire.Code;
 import io.netty.channel.EventLoopGroup;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -62,10 +63,9 @@ public final class EtcdClient implements AutoCloseable {
         } catch (InterruptedException e) {
             future.cancel(true);
             Thread.currentThread().interrupt();
-            throw new EtcdException(
-                    EtcdException.Code.CANCELLED, "interrupted while waiting for etcd");
+            throw new EtcdException(Code.CANCELED, "interrupted while waiting for etcd");
         } catch (CancellationException e) {
-            throw new EtcdException(EtcdException.Code.CANCELLED, "the call was cancelled");
+            throw new EtcdException(Code.CANCELED, "the call was cancelled");
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
             throw EtcdException.of(cause == null ? e : Futures.cause(cause));

@@ -3,31 +3,12 @@ package io.jarnetes.etcd.client;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
+import io.jarnetes.etcd.rpc.wire.Code;
 import java.util.Locale;
 
 /** The failure of a call, reported by a member or by the connection to it. */
 public final class EtcdException extends RuntimeException {
     private static final long serialVersionUID = 1;
-
-    /** gRPC's status codes, with gRPC's meaning. */
-    public enum Code {
-        CANCELLED,
-        UNKNOWN,
-        INVALID_ARGUMENT,
-        DEADLINE_EXCEEDED,
-        NOT_FOUND,
-        ALREADY_EXISTS,
-        PERMISSION_DENIED,
-        RESOURCE_EXHAUSTED,
-        FAILED_PRECONDITION,
-        ABORTED,
-        OUT_OF_RANGE,
-        UNIMPLEMENTED,
-        INTERNAL,
-        UNAVAILABLE,
-        DATA_LOSS,
-        UNAUTHENTICATED
-    }
 
     private final Code code;
 
@@ -38,7 +19,7 @@ public final class EtcdException extends RuntimeException {
 
     EtcdException(Status status) {
         super(describe(status), status.getCause());
-        this.code = Code.valueOf(status.getCode().name());
+        this.code = Code.of(status.getCode().value());
     }
 
     /** The code; {@link Code#UNAVAILABLE} and {@link Code#DEADLINE_EXCEEDED} may be temporary. */

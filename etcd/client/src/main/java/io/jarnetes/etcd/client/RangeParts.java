@@ -7,6 +7,7 @@ import io.jarnetes.etcd.client.kv.KeyValue;
 import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeStreamResponse;
+import io.jarnetes.etcd.rpc.wire.Code;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -50,8 +51,7 @@ public final class RangeParts implements AutoCloseable {
             next = received.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new EtcdException(
-                    EtcdException.Code.CANCELLED, "interrupted while waiting for etcd");
+            throw new EtcdException(Code.CANCELED, "interrupted while waiting for etcd");
         }
         if (next instanceof RangeStreamResponse message) {
             call.resume();
@@ -64,7 +64,7 @@ public final class RangeParts implements AutoCloseable {
             throw new EtcdException(status);
         }
         throw new EtcdException(
-                EtcdException.Code.DEADLINE_EXCEEDED,
+                Code.DEADLINE_EXCEEDED,
                 "the next part of a range did not arrive within " + timeout);
     }
 

@@ -9,6 +9,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.WatchGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchProgressRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchResponse;
+import io.jarnetes.etcd.rpc.wire.Code;
 import io.jarnetes.etcd.rpc.wire.WatchPosition;
 import io.netty.channel.EventLoop;
 import java.util.ArrayList;
@@ -129,13 +130,13 @@ final class ResumingWatch implements WatchClient.Watch {
             end(
                     response.getCompactRevision(),
                     new EtcdException(
-                            EtcdException.Code.OUT_OF_RANGE,
+                            Code.OUT_OF_RANGE,
                             "etcdserver: mvcc: required revision has been compacted"));
         } else {
             end(
                     0,
                     new EtcdException(
-                            EtcdException.Code.UNKNOWN,
+                            Code.UNKNOWN,
                             "the member canceled the watch: " + response.getCancelReason()));
         }
     }

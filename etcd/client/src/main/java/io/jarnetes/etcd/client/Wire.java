@@ -21,6 +21,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.ResponseHeader;
 import io.jarnetes.etcd.proto.etcdserverpb.ResponseOp;
 import io.jarnetes.etcd.proto.etcdserverpb.TxnRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.TxnResponse;
+import io.jarnetes.etcd.rpc.wire.Code;
 import java.util.List;
 
 /** Converts between this package's records and protobuf messages. */
@@ -142,7 +143,7 @@ final class Wire {
             case RESPONSE_TXN -> txn(op.getResponseTxn());
             case RESPONSE_NOT_SET ->
                     throw new EtcdException(
-                            EtcdException.Code.INTERNAL,
+                            Code.INTERNAL,
                             "a member's answer lacks the result of an operation of the"
                                     + " transaction");
         };

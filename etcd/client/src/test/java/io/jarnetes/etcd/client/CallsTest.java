@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.grpc.Status;
-import io.jarnetes.etcd.client.EtcdException.Code;
 import io.jarnetes.etcd.client.grpc.Endpoints;
 import io.jarnetes.etcd.client.grpc.MemberCall;
 import io.jarnetes.etcd.client.kv.Keys;
@@ -18,6 +17,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.PutResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
 import io.jarnetes.etcd.proto.mvccpb.KeyValue;
+import io.jarnetes.etcd.rpc.wire.Code;
 import io.jarnetes.tests.support.TestPorts;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;

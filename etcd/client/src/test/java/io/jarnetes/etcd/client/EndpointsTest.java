@@ -16,6 +16,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.ResponseHeader;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchResponse;
+import io.jarnetes.etcd.rpc.wire.Code;
 import io.jarnetes.tests.support.TestPorts;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -126,9 +127,7 @@ class EndpointsTest {
                         .havingCause()
                         .isInstanceOfSatisfying(
                                 EtcdException.class,
-                                e ->
-                                        assertThat(e.code())
-                                                .isEqualTo(EtcdException.Code.DEADLINE_EXCEEDED));
+                                e -> assertThat(e.code()).isEqualTo(Code.DEADLINE_EXCEEDED));
             }
         }
     }

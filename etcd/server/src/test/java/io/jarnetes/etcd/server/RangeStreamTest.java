@@ -10,6 +10,7 @@ import io.jarnetes.etcd.client.RangeParts;
 import io.jarnetes.etcd.client.kv.KeyValue;
 import io.jarnetes.etcd.client.kv.Keys;
 import io.jarnetes.etcd.client.kv.RangeOptions;
+import io.jarnetes.etcd.rpc.wire.Code;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.tests.support.Eventually;
 import java.nio.file.Path;
@@ -88,7 +89,7 @@ final class RangeStreamTest {
             assertThatThrownBy(parts::next)
                     .isInstanceOfSatisfying(
                             EtcdException.class,
-                            e -> assertThat(e.code()).isEqualTo(EtcdException.Code.UNIMPLEMENTED));
+                            e -> assertThat(e.code()).isEqualTo(Code.UNIMPLEMENTED));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.patch;
 import io.jarnetes.apiserver.server.patch.PatchException.Kind;
 import io.jarnetes.base.yaml.Nesting;
 import io.jarnetes.kubemodel.GoJson;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoStrconv;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -239,9 +240,7 @@ public final class JsonPatch {
     private static void test(Place path, @Nullable JsonNode there, JsonNode wanted)
             throws PatchException {
         boolean same =
-                there == null || there.isNull()
-                        ? wanted.isNull()
-                        : JsonEquality.equal(there, wanted);
+                there == null || there.isNull() ? wanted.isNull() : Trees.same(there, wanted);
         if (!same) {
             throw fail("testing value " + path.text + " failed: test failed");
         }

@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.patch;
 
 import io.jarnetes.apiserver.server.patch.PatchException.Kind;
 import io.jarnetes.apiserver.server.tree.GoText;
+import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,7 +25,7 @@ final class ListOrder {
         JsonNode wanted = key == null ? item : StrategicMergePatch.keyOf(item, key);
         for (int i = 0; i < list.size(); i++) {
             JsonNode there = key == null ? list.get(i) : list.get(i).get(key);
-            if (there != null && JsonEquality.equal(wanted, there)) {
+            if (there != null && Trees.same(wanted, there)) {
                 return i;
             }
         }

@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.TypeSchema;
 import io.jarnetes.apiserver.server.patch.PatchException.Kind;
 import io.jarnetes.apiserver.server.tree.GoText;
+import io.jarnetes.kubemodel.Trees;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -168,7 +169,7 @@ public final class StrategicMergePatch {
     }
 
     static boolean contains(ArrayNode list, JsonNode item) {
-        return list.valueStream().anyMatch(there -> JsonEquality.equal(there, item));
+        return list.valueStream().anyMatch(there -> Trees.same(there, item));
     }
 
     /**
@@ -189,8 +190,7 @@ public final class StrategicMergePatch {
             switch (directive.asString("")) {
                 case "delete" -> {
                     JsonNode value = keyOf(item, key);
-                    original.removeIf(
-                            there -> there.has(key) && JsonEquality.equal(value, there.get(key)));
+                    original.removeIf(there -> there.has(key) && Trees.same(value, there.get(key)));
                 }
                 case "replace" -> replace = true;
                 case "merge" ->

@@ -7,7 +7,6 @@ import io.jarnetes.apiserver.server.customresources.schema.SchemaValidation;
 import io.jarnetes.apiserver.server.customresources.schema.StructuralSchema;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.patch.JsonEquality;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.generic.StatusStore;
@@ -43,7 +42,7 @@ record CustomStrategy(CustomVersion version, EmbeddedObjects embedded, BooleanSu
     /** Any change outside the metadata makes a new generation, even that from absent to empty. */
     @Override
     public void prepareForUpdate(RequestContext context, ObjectNode object, ObjectNode old) {
-        if (!JsonEquality.identical(body(object), body(old))) {
+        if (!Trees.identical(body(object), body(old))) {
             Meta.of(object).put("generation", Meta.generation(old) + 1);
         }
     }

@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.registry;
 
-import io.jarnetes.apiserver.server.patch.JsonEquality;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import java.util.HashSet;
@@ -27,8 +26,7 @@ public final class ManagedTimes {
             return;
         }
         Meta.of(object).set(FIELD, before);
-        boolean same =
-                JsonEquality.equal(object, old) && timeless(entries).equals(timeless(before));
+        boolean same = Trees.same(object, old) && timeless(entries).equals(timeless(before));
         Meta.of(object).set(FIELD, same ? before.deepCopy() : entries);
     }
 

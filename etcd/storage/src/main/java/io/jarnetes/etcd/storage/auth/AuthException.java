@@ -1,7 +1,9 @@
 package io.jarnetes.etcd.storage.auth;
 
+import io.jarnetes.etcd.storage.backend.RefusedException;
+
 /** An auth request that is refused; {@link #code} says which of upstream's errors it is. */
-public final class AuthException extends RuntimeException {
+public final class AuthException extends RefusedException {
     private static final long serialVersionUID = 1L;
 
     /** The errors, with upstream's texts. */
@@ -49,14 +51,7 @@ public final class AuthException extends RuntimeException {
         this.code = code;
     }
 
-    /** Which error. */
     public Code code() {
         return code;
-    }
-
-    /** No stack trace, because this is an ordinary answer. */
-    @Override
-    public synchronized Throwable fillInStackTrace() {
-        return this;
     }
 }

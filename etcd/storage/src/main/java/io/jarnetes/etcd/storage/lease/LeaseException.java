@@ -1,7 +1,9 @@
 package io.jarnetes.etcd.storage.lease;
 
+import io.jarnetes.etcd.storage.backend.RefusedException;
+
 /** A lease request that is refused; {@link #code} says which of upstream's errors it is. */
-public final class LeaseException extends RuntimeException {
+public final class LeaseException extends RefusedException {
     private static final long serialVersionUID = 1L;
 
     /** The errors, with upstream's texts. */
@@ -32,14 +34,7 @@ public final class LeaseException extends RuntimeException {
         this.code = code;
     }
 
-    /** Which error. */
     public Code code() {
         return code;
-    }
-
-    /** No stack trace, because this is an ordinary answer. */
-    @Override
-    public synchronized Throwable fillInStackTrace() {
-        return this;
     }
 }

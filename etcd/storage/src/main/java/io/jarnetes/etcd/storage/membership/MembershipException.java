@@ -1,7 +1,9 @@
 package io.jarnetes.etcd.storage.membership;
 
+import io.jarnetes.etcd.storage.backend.RefusedException;
+
 /** A membership change that is refused; {@link #code} says which of upstream's errors it is. */
-public final class MembershipException extends RuntimeException {
+public final class MembershipException extends RefusedException {
     private static final long serialVersionUID = 1L;
 
     /** The errors, with upstream's texts. */
@@ -32,14 +34,7 @@ public final class MembershipException extends RuntimeException {
         this.code = code;
     }
 
-    /** Which error. */
     public Code code() {
         return code;
-    }
-
-    /** An answer, not a fault: no stack. */
-    @Override
-    public synchronized Throwable fillInStackTrace() {
-        return this;
     }
 }

@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.customresources.schema;
 
 import io.jarnetes.apiserver.server.customresources.schema.StructuralSchema.ListType;
-import io.jarnetes.apiserver.server.patch.JsonEquality;
+import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -68,7 +68,7 @@ final class Correlation {
             return false;
         }
         if (!value.isObject() && !(value.isArray() && schema.listType() == ListType.MAP)) {
-            return JsonEquality.identical(value, before);
+            return Trees.identical(value, before);
         }
         for (String name : value.propertyNames()) {
             Correlation field = field(name);

@@ -3,9 +3,9 @@ package io.jarnetes.apiserver.server.customresources.schema;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.patch.JsonEquality;
 import io.jarnetes.apiserver.server.tree.GoText;
 import io.jarnetes.kubemodel.GoJson;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +91,6 @@ final class TypeRules {
         if (value.isFloatingPointNumber() && allowed.isLong()) {
             return (long) value.doubleValue() == allowed.longValue();
         }
-        return !value.isNull() && JsonEquality.equal(value, allowed);
+        return !value.isNull() && Trees.same(value, allowed);
     }
 }

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
-import io.jarnetes.apiserver.server.patch.JsonEquality;
+import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -52,7 +52,7 @@ final class Comparison {
                         || (before.isEmpty() && after.isEmpty());
         if (after.isMissingNode()) {
             removed.insert(path);
-        } else if (whole && !JsonEquality.equal(before, after)) {
+        } else if (whole && !Trees.same(before, after)) {
             written.insert(path);
         }
     }

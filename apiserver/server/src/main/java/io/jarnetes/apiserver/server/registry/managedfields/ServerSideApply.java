@@ -4,8 +4,8 @@ import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.codec.DecodeException;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.patch.JsonEquality;
 import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.kubemodel.Trees;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.function.Function;
@@ -87,9 +87,7 @@ public final class ServerSideApply {
         entries.add(
                 mine.with(
                         set,
-                        JsonEquality.equal(before, after)
-                                ? kept
-                                : ManagedEntry.stamp(subresource, now)));
+                        Trees.same(before, after) ? kept : ManagedEntry.stamp(subresource, now)));
         ManagedEntry.write(after, entries);
         LastApplied.renew(after, config, manager);
         return after;

@@ -13,6 +13,7 @@ import io.jarnetes.etcd.client.kv.Keys;
 import io.jarnetes.etcd.client.kv.Op;
 import io.jarnetes.etcd.client.kv.OpResult;
 import io.jarnetes.etcd.client.kv.RangeOptions;
+import io.jarnetes.etcd.rpc.wire.Code;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
@@ -75,7 +76,7 @@ public final class EtcdClientKv implements EtcdKv {
             }
             return at;
         } catch (EtcdException e) {
-            streams = e.code() != EtcdException.Code.UNIMPLEMENTED;
+            streams = e.code() != Code.UNIMPLEMENTED;
         }
         return EtcdKv.super.scan(next, end, at, sink);
     }
@@ -174,7 +175,7 @@ public final class EtcdClientKv implements EtcdKv {
         StorageException.Kind kind =
                 switch (e.code()) {
                     case OUT_OF_RANGE -> StorageException.Kind.TOO_LARGE_REVISION;
-                    case DEADLINE_EXCEEDED, CANCELLED -> StorageException.Kind.TIMEOUT;
+                    case DEADLINE_EXCEEDED, CANCELED -> StorageException.Kind.TIMEOUT;
                     case INVALID_ARGUMENT, RESOURCE_EXHAUSTED -> StorageException.Kind.REFUSED;
                     default -> StorageException.Kind.UNAVAILABLE;
                 };
@@ -184,8 +185,7 @@ public final class EtcdClientKv implements EtcdKv {
     /** Go's client gives etcd's own errors as they are, and gRPC's with their code. */
     private static String inGo(EtcdException e) {
         String message = String.valueOf(e.getMessage());
-        return e.code() == EtcdException.Code.RESOURCE_EXHAUSTED
-                        && !message.startsWith("etcdserver:")
+        return e.code() == Code.RESOURCE_EXHAUSTED && !message.startsWith("etcdserver:")
                 ? "rpc error: code = ResourceExhausted desc = " + message
                 : message;
     }

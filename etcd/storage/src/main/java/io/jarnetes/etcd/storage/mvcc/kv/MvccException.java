@@ -1,7 +1,9 @@
 package io.jarnetes.etcd.storage.mvcc.kv;
 
+import io.jarnetes.etcd.storage.backend.RefusedException;
+
 /** A request that the store refuses; {@link #code} says which of upstream's errors it is. */
-public final class MvccException extends RuntimeException {
+public final class MvccException extends RefusedException {
     private static final long serialVersionUID = 1L;
 
     /** The errors, with upstream's texts. */
@@ -36,14 +38,7 @@ public final class MvccException extends RuntimeException {
         this.code = code;
     }
 
-    /** Which error. */
     public Code code() {
         return code;
-    }
-
-    /** No stack trace, because these are ordinary answers. */
-    @Override
-    public synchronized Throwable fillInStackTrace() {
-        return this;
     }
 }
