@@ -2,7 +2,6 @@ package io.jarnetes.base.log;
 
 import java.io.OutputStream;
 import java.time.Clock;
-import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
@@ -13,17 +12,13 @@ import org.jspecify.annotations.Nullable;
  * and message between tabs, then the pairs as one JSON object, as go.uber.org/zap's console encoder
  * writes them.
  */
-public final class ConsoleLog implements Log {
+public final class ConsoleLog extends LineLog {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ssXXX", Locale.ROOT);
 
-    private final OutputStream out;
-    private final Level least;
     private final Clock clock;
-    private final ZoneId zone;
     private final String caller;
-    private final @Nullable Object[] bound;
 
     /**
      * @param out where lines go; every line is one write
@@ -37,35 +32,23 @@ public final class ConsoleLog implements Log {
      * @param least lines below it are dropped
      */
     public ConsoleLog(OutputStream out, Level least, String caller) {
-        this(out, least, Clock.systemUTC(), ZoneId.systemDefault(), caller, new Object[0]);
+        this(out, least, Clock.systemDefaultZone(), caller);
     }
 
-    ConsoleLog(
-            OutputStream out,
-            Level least,
-            Clock clock,
-            ZoneId zone,
-            String caller,
-            @Nullable Object[] bound) {
-        this.out = out;
-        this.least = least;
+    ConsoleLog(OutputStream out, Level least, Clock clock, String caller) {
+        super(out, least);
         this.clock = clock;
-        this.zone = zone;
         this.caller = caller;
-        this.bound = bound;
     }
 
     @Override
-    public void log(Level level, String message, @Nullable Object... keysAndValues) {
-        if (!enabled(level)) {
-            return;
-        }
-        StringBuilder line = new StringBuilder(200);
-        line.append(TIME.format(clock.instant().truncatedTo(ChronoUnit.SECONDS).atZone(zone)));
+    void format(StringBuilder line, Level level, String message, @Nullable Object[] pairs) {
+        line.append(
+                TIME.format(
+                        clock.instant().truncatedTo(ChronoUnit.SECONDS).atZone(clock.getZone())));
         line.append('\t').append(level.name().toLowerCase(Locale.ROOT));
         line.append('\t').append(caller).append('\t').append(message);
-        pairs(line, LogValue.concat(bound, keysAndValues));
-        LogValue.write(out, line.append('\n'));
+        pairs(line, pairs);
     }
 
     private static void pairs(StringBuilder line, @Nullable Object[] pairs) {
@@ -80,16 +63,5 @@ public final class ConsoleLog implements Log {
         if (pairs.length > 1) {
             line.append('}');
         }
-    }
-
-    @Override
-    public boolean enabled(Level level) {
-        return level.compareTo(least) >= 0;
-    }
-
-    @Override
-    public Log with(@Nullable Object... keysAndValues) {
-        return new ConsoleLog(
-                out, least, clock, zone, caller, LogValue.concat(bound, keysAndValues));
     }
 }

@@ -3,7 +3,6 @@ package io.jarnetes.base.log;
 import io.jarnetes.text.GoQuote;
 import java.io.OutputStream;
 import java.time.Clock;
-import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -14,17 +13,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link Level#DEBUG} is klog's verbosity 2: it is written if {@code -v} is 2 or more.
  */
-public final class KlogLog implements Log {
+public final class KlogLog extends LineLog {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("MMdd HH:mm:ss.SSSSSS", Locale.ROOT);
 
-    private final OutputStream out;
     private final boolean json;
-    private final int verbosity;
     private final Clock clock;
     private final String caller;
-    private final @Nullable Object[] bound;
 
     /**
      * @param out where lines go; every line is one write
@@ -33,47 +29,32 @@ public final class KlogLog implements Log {
      * @param caller the text before the {@code ]}, such as {@code controller.go:1}
      */
     public KlogLog(OutputStream out, boolean json, int verbosity, String caller) {
-        this(out, json, verbosity, Clock.systemUTC(), caller, new Object[0]);
+        this(out, json, verbosity, Clock.systemDefaultZone(), caller);
     }
 
-    KlogLog(
-            OutputStream out,
-            boolean json,
-            int verbosity,
-            Clock clock,
-            String caller,
-            @Nullable Object[] bound) {
-        this.out = out;
+    KlogLog(OutputStream out, boolean json, int verbosity, Clock clock, String caller) {
+        super(out, verbosity >= 2 ? Level.DEBUG : Level.INFO);
         this.json = json;
-        this.verbosity = verbosity;
         this.clock = clock;
         this.caller = caller;
-        this.bound = bound;
     }
 
     @Override
-    public void log(Level level, String message, @Nullable Object... keysAndValues) {
-        if (!enabled(level)) {
-            return;
-        }
-        StringBuilder line = new StringBuilder(160);
+    void format(StringBuilder line, Level level, String message, @Nullable Object[] pairs) {
         if (json) {
-            json(line, level, message, keysAndValues);
+            json(line, level, message, pairs);
         } else {
-            text(line, level, message, keysAndValues);
+            text(line, level, message, pairs);
         }
-        LogValue.write(out, line);
     }
 
     private void text(StringBuilder line, Level level, String message, @Nullable Object[] pairs) {
         line.append(level == Level.DEBUG ? 'I' : level.name().charAt(0));
-        line.append(TIME.format(clock.instant().atZone(ZoneId.systemDefault())));
+        line.append(TIME.format(clock.instant().atZone(clock.getZone())));
         line.append(String.format(" %7d ", ProcessHandle.current().pid()));
         line.append(caller).append("] ");
         line.append(GoQuote.of(message));
-        textPairs(line, bound);
         textPairs(line, pairs);
-        line.append('\n');
     }
 
     private static void textPairs(StringBuilder line, @Nullable Object[] pairs) {
@@ -94,19 +75,7 @@ public final class KlogLog implements Log {
         if (!problem) {
             line.append(",\"v\":").append(level == Level.DEBUG ? 2 : 0);
         }
-        LogValue.jsonPairs(line, bound);
         LogValue.jsonPairs(line, pairs);
-        line.append("}\n");
-    }
-
-    @Override
-    public boolean enabled(Level level) {
-        return level != Level.DEBUG || verbosity >= 2;
-    }
-
-    @Override
-    public Log with(@Nullable Object... keysAndValues) {
-        return new KlogLog(
-                out, json, verbosity, clock, caller, LogValue.concat(bound, keysAndValues));
+        line.append('}');
     }
 }

@@ -32,7 +32,9 @@ public interface Log {
     boolean enabled(Level level);
 
     /** A log that adds these pairs to every line. */
-    Log with(@Nullable Object... keysAndValues);
+    default Log with(@Nullable Object... keysAndValues) {
+        return new BoundLog(this, keysAndValues);
+    }
 
     default void debug(String message, @Nullable Object... keysAndValues) {
         log(Level.DEBUG, message, keysAndValues);

@@ -2,11 +2,7 @@ package io.jarnetes.base.log;
 
 import io.jarnetes.text.GoDuration;
 import io.jarnetes.text.JsonQuote;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -15,12 +11,6 @@ import org.jspecify.annotations.Nullable;
 final class LogValue {
 
     private LogValue() {}
-
-    static @Nullable Object[] concat(@Nullable Object[] first, @Nullable Object[] second) {
-        @Nullable Object[] all = Arrays.copyOf(first, first.length + second.length);
-        System.arraycopy(second, 0, all, first.length, second.length);
-        return all;
-    }
 
     /**
      * {@code ,"key":value} for each pair; a key without a value is written as {@code "!MISSING"}.
@@ -64,19 +54,6 @@ final class LogValue {
                 line.append('}');
             }
             default -> JsonQuote.appendMinimal(line, value.toString());
-        }
-    }
-
-    /** Writes the whole line at once. A program doesn't stop because its log can't be written. */
-    static void write(OutputStream out, StringBuilder line) {
-        byte[] bytes = line.toString().getBytes(StandardCharsets.UTF_8);
-        try {
-            synchronized (out) {
-                out.write(bytes);
-                out.flush();
-            }
-        } catch (IOException e) {
-            // There is nowhere left to report it.
         }
     }
 }

@@ -13,9 +13,4 @@ enum NoLog implements Log {
     public boolean enabled(Level level) {
         return false;
     }
-
-    @Override
-    public Log with(@Nullable Object... keysAndValues) {
-        return this;
-    }
 }

@@ -24,14 +24,7 @@ class LogTest {
 
     @Test
     void zapWritesOneJsonObjectPerLine() {
-        Log log =
-                new ZapLog(
-                        out,
-                        Log.Level.INFO,
-                        CLOCK,
-                        ZoneOffset.UTC,
-                        "embed/serve.go",
-                        new Object[0]);
+        Log log = new ZapLog(out, Log.Level.INFO, CLOCK, "embed/serve.go", null);
         log.with("name", "m1")
                 .info("ready", "urls", List.of("a", "b"), "took", Duration.ofMillis(90));
         log.debug("dropped");
@@ -44,9 +37,7 @@ class LogTest {
 
     @Test
     void theConsoleFormatHasTabsAndAJsonObject() {
-        Log log =
-                new ConsoleLog(
-                        out, Log.Level.INFO, CLOCK, ZoneOffset.UTC, "a/b.go:1", new Object[0]);
+        Log log = new ConsoleLog(out, Log.Level.INFO, CLOCK, "a/b.go:1");
         log.info("restoring snapshot", "path", "x \"y\"", "size", 3);
         log.with("id", "1").warn("slow");
         log.error("bare");
@@ -61,7 +52,7 @@ class LogTest {
 
     @Test
     void klogTextQuotesMessageAndValues() {
-        Log log = new KlogLog(out, false, 0, CLOCK, "main.go:1", new Object[0]);
+        Log log = new KlogLog(out, false, 0, CLOCK, "main.go:1");
         log.warn("a \"b\"\n", "n", 3, "error", new IllegalStateException("no"));
         assertThat(text())
                 .startsWith("W0304 ")

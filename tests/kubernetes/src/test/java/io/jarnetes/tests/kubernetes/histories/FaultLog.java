@@ -34,11 +34,6 @@ final class FaultLog implements Log {
         return level.compareTo(Level.WARN) >= 0;
     }
 
-    @Override
-    public Log with(@Nullable Object... keysAndValues) {
-        return this;
-    }
-
     /** Throws the fault, if there was one since the last call. */
     void check() {
         AssertionError fault = first.getAndSet(null);
