@@ -1,7 +1,6 @@
 package io.jarnetes.controllermanager;
 
 import io.jarnetes.base.ServerTime;
-import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.Watchdog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.metrics.Metrics;
@@ -18,6 +17,7 @@ import io.jarnetes.kubeclient.StoppedException;
 import io.jarnetes.kubeclient.Tasks;
 import io.jarnetes.kubeclient.component.ComponentFlags;
 import io.jarnetes.kubeclient.component.LeaderElector;
+import io.jarnetes.kubeclient.component.RunningComponent;
 import io.jarnetes.kubeclient.component.ServingConfig;
 import io.jarnetes.kubeclient.component.ServingEndpoint;
 import io.jarnetes.kubeclient.informers.Informer;
@@ -28,7 +28,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -39,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * A running controller manager: it competes for the Lease, then runs the controllers until it is
  * closed or loses the Lease.
  */
-public final class ControllerManager implements AutoCloseable {
+public final class ControllerManager extends RunningComponent {
 
     private static final String NAME = "kube-controller-manager";
     private static final String USER_AGENT = NAME + "/" + ComponentFlags.VERSION + " (jarnetes)";
@@ -48,8 +47,6 @@ public final class ControllerManager implements AutoCloseable {
 
     private final ControllerManagerConfig config;
     private final Log log;
-    private final Supervisor supervisor;
-    private volatile boolean closed;
     private final Clock clock;
     private final Metrics metrics = new Metrics();
     private final ApiClient client;
@@ -58,7 +55,6 @@ public final class ControllerManager implements AutoCloseable {
     private final ControllerContext context;
     private final List<Controller> controllers = new ArrayList<>();
 
-    private final CompletableFuture<Void> lost = new CompletableFuture<>();
     private final @Nullable ServingEndpoint serving;
     private final EventRecorder elections;
     private final Tasks starts;
@@ -68,10 +64,10 @@ public final class ControllerManager implements AutoCloseable {
     private ControllerManager(
             ControllerManagerConfig config, ServerTime time, Clock monotonic, Log log)
             throws IOException {
+        super(log, "Shutting down after a fatal error in a controller");
         this.config = config;
         this.clock = time.clock();
         this.log = log;
-        this.supervisor = new Supervisor(log, this::fatal);
         this.client = ApiClient.connect(config.kubeconfig(), USER_AGENT, metrics);
         this.informers = new Informers(client, log, supervisor);
         this.accounts = config.useServiceAccountCredentials() ? accounts(time) : null;
@@ -143,33 +139,6 @@ public final class ControllerManager implements AutoCloseable {
         return Catalog.accounts();
     }
 
-    /**
-     * Completes when the Lease was lost, and exceptionally after a failure that the manager can't
-     * recover from; never after {@link #close}.
-     */
-    public CompletableFuture<Void> lost() {
-        return lost;
-    }
-
-    public Supervisor supervisor() {
-        return supervisor;
-    }
-
-    private void fatal(Throwable failure) {
-        if (closed) {
-            return;
-        }
-        try {
-            log.error("Shutting down after a fatal error in a controller", "err", failure);
-        } finally {
-            lost.completeExceptionally(failure);
-        }
-    }
-
-    private boolean healthy() {
-        return !lost.isDone();
-    }
-
     private void run() {
         try {
             LeaderElector.Settings election = config.leaderElection();
@@ -184,7 +153,7 @@ public final class ControllerManager implements AutoCloseable {
             elector.announce(elections);
             elector.renew();
             log.error("leaderelection lost");
-            lost.complete(null);
+            ended.complete(null);
         } catch (InterruptedException | StoppedException e) {
             Thread.currentThread().interrupt();
         }

@@ -96,9 +96,7 @@ public final class KubeControllerManager implements Program {
             throws IOException {
         try (ControllerManager manager = ControllerManager.start(config, invocation.time(), log)) {
             activities = manager.supervisor()::activities;
-            CompletableFuture.anyOf(manager.lost().exceptionally(e -> null), invocation.stop())
-                    .join();
-            return manager.lost().isDone() ? 1 : 0;
+            return manager.awaitExit(invocation.stop());
         }
     }
 

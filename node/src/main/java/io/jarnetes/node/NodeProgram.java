@@ -21,7 +21,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -121,9 +120,7 @@ public final class NodeProgram implements Program {
         try (SimulatedNodes running = SimulatedNodes.start(config, invocation.time(), log)) {
             activities = running.supervisor()::activities;
             running.ready().thenRun(() -> log.info("Nodes are ready", "count", nodes.size()));
-            CompletableFuture.anyOf(running.failed().exceptionally(e -> null), invocation.stop())
-                    .join();
-            return running.failed().isDone() ? 1 : 0;
+            return running.awaitExit(invocation.stop());
         }
     }
 

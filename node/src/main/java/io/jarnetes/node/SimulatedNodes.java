@@ -5,6 +5,7 @@ import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.Watchdog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.Tasks;
+import io.jarnetes.kubeclient.component.RunningComponent;
 import io.jarnetes.kubeclient.http.ClientLoop;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import java.io.IOException;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * A group of simulated nodes, with simulated volumes if requested, which runs until it is closed.
  * Its objects stay in the API server.
  */
-public final class SimulatedNodes implements AutoCloseable {
+public final class SimulatedNodes extends RunningComponent {
 
     private static final int FIRST_NODES = 2;
 
@@ -36,18 +37,15 @@ public final class SimulatedNodes implements AutoCloseable {
     private static final long HEAD_START_SECONDS = 10;
 
     private final List<NodeAgent> agents = new ArrayList<>();
-    private final CompletableFuture<Void> failed = new CompletableFuture<>();
     private final ScheduledExecutorService heartbeats =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("node-heartbeats").daemon().factory());
     private final LogServer logs;
-    private final Supervisor supervisor;
     private @Nullable VolumeProvisioner provisioner;
-    private volatile boolean closed;
 
     private SimulatedNodes(LogServer logs, Log log) {
+        super(log, "Shutting down after a fatal error in a simulated node");
         this.logs = logs;
-        this.supervisor = new Supervisor(log, failure -> fatal(failure, log));
     }
 
     /**
@@ -146,29 +144,9 @@ public final class SimulatedNodes implements AutoCloseable {
         }
     }
 
-    public Supervisor supervisor() {
-        return supervisor;
-    }
-
-    private void fatal(Throwable failure, Log log) {
-        if (closed) {
-            return;
-        }
-        try {
-            log.error("Shutting down after a fatal error in a simulated node", "err", failure);
-        } finally {
-            failed.completeExceptionally(failure);
-        }
-    }
-
     /** Completes when all nodes are registered and Ready. */
     public CompletableFuture<Void> ready() {
         return CompletableFuture.allOf(readiness(agents));
-    }
-
-    /** Completes exceptionally after a failure that the nodes can't recover from. */
-    public CompletableFuture<Void> failed() {
-        return failed;
     }
 
     @Override

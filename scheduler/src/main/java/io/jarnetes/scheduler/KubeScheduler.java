@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** The program {@code kube-scheduler}, with upstream's flags and exit statuses. */
@@ -103,9 +102,7 @@ public final class KubeScheduler implements Program {
     private int run(SchedulerConfig config, Log log, Invocation invocation) throws IOException {
         try (Scheduler scheduler = Scheduler.start(config, invocation.time(), log)) {
             activities = scheduler.supervisor()::activities;
-            CompletableFuture.anyOf(scheduler.lost().exceptionally(e -> null), invocation.stop())
-                    .join();
-            return scheduler.lost().isDone() ? 1 : 0;
+            return scheduler.awaitExit(invocation.stop());
         }
     }
 }

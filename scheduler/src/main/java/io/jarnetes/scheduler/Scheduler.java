@@ -1,7 +1,6 @@
 package io.jarnetes.scheduler;
 
 import io.jarnetes.base.ServerTime;
-import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.Watchdog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.metrics.Metrics;
@@ -11,6 +10,7 @@ import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.StoppedException;
 import io.jarnetes.kubeclient.component.ComponentFlags;
 import io.jarnetes.kubeclient.component.LeaderElector;
+import io.jarnetes.kubeclient.component.RunningComponent;
 import io.jarnetes.kubeclient.component.ServingConfig;
 import io.jarnetes.kubeclient.component.ServingEndpoint;
 import io.jarnetes.kubeclient.informers.Informers;
@@ -23,14 +23,13 @@ import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A running scheduler: it fills its cache, competes for the Lease, and then schedules pods until it
  * is closed or loses the Lease.
  */
-public final class Scheduler implements AutoCloseable {
+public final class Scheduler extends RunningComponent {
 
     private static final String NAME = "kube-scheduler";
     private static final String USER_AGENT =
@@ -39,8 +38,6 @@ public final class Scheduler implements AutoCloseable {
 
     private final SchedulerConfig config;
     private final Log log;
-    private final Supervisor supervisor;
-    private volatile boolean closed;
     private final Clock clock;
     private final Metrics metrics = new Metrics();
     private final SchedulerMetrics attempts;
@@ -52,16 +49,15 @@ public final class Scheduler implements AutoCloseable {
     private final EventRecorder elections;
     private final @Nullable ServingEndpoint serving;
 
-    private final CompletableFuture<Void> lost = new CompletableFuture<>();
     private final Thread main;
     private final Thread flusher;
     private volatile @Nullable Thread cycles;
 
     private Scheduler(SchedulerConfig config, ServerTime time, Log log) throws IOException {
+        super(log, "Shutting down after a fatal error");
         this.config = config;
         this.clock = time.clock();
         this.log = log;
-        this.supervisor = new Supervisor(log, this::fatal);
         this.client = ApiClient.connect(config.kubeconfig(), USER_AGENT, metrics);
         this.informers = new Informers(client, log, supervisor);
         this.queue =
@@ -99,12 +95,7 @@ public final class Scheduler implements AutoCloseable {
                     server == null
                             ? null
                             : ServingEndpoint.start(
-                                    server,
-                                    SelfSigned::entry,
-                                    client,
-                                    () -> !lost.isDone(),
-                                    metrics,
-                                    log);
+                                    server, SelfSigned::entry, client, this::healthy, metrics, log);
         } catch (IOException | RuntimeException e) {
             closeClients();
             throw e;
@@ -129,31 +120,8 @@ public final class Scheduler implements AutoCloseable {
         return scheduler;
     }
 
-    /**
-     * Completes when the Lease was lost, and exceptionally after a failure that the scheduler can't
-     * recover from; never after {@link #close}.
-     */
-    public CompletableFuture<Void> lost() {
-        return lost;
-    }
-
-    public Supervisor supervisor() {
-        return supervisor;
-    }
-
     Metrics metrics() {
         return metrics;
-    }
-
-    private void fatal(Throwable failure) {
-        if (closed) {
-            return;
-        }
-        try {
-            log.error("Shutting down after a fatal error", "err", failure);
-        } finally {
-            lost.completeExceptionally(failure);
-        }
     }
 
     private void run() {
@@ -185,7 +153,7 @@ public final class Scheduler implements AutoCloseable {
                 elector.announce(elections);
                 elector.renew();
                 log.error("Leaderelection lost");
-                lost.complete(null);
+                ended.complete(null);
             }
         } catch (InterruptedException | StoppedException e) {
             Thread.currentThread().interrupt();

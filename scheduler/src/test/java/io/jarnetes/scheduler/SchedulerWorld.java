@@ -63,7 +63,7 @@ final class SchedulerWorld extends FakeCluster {
     @Override
     public void settle() {
         super.settle();
-        assertThat(scheduler.lost()).isNotDone();
+        assertThat(scheduler.healthy()).as("the scheduler runs").isTrue();
     }
 
     Scrape metrics() {
