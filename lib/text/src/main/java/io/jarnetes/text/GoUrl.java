@@ -1,8 +1,8 @@
 package io.jarnetes.text;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.jarnetes.text.UrlEscapes.Part;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,7 +33,6 @@ public record GoUrl(
     private static final Pattern PARTS =
             Pattern.compile("(?s)(?:([a-zA-Z][a-zA-Z0-9+.-]*):)?([^?]*)\\??(.*)");
     private static final Pattern PORT = Pattern.compile("(:[0-9]*)?");
-    private static final int MAX_PARAMETERS = 10_000;
 
     /**
      * Go's {@code url.Parse}, which also accepts relative references.
@@ -85,25 +84,7 @@ public record GoUrl(
 
     /** The valid parameters of the query; none if there are more than Go reads. */
     public Map<String, List<String>> query() {
-        Map<String, List<String>> values = new LinkedHashMap<>();
-        String[] pairs = rawQuery.replace('+', ' ').split("&", MAX_PARAMETERS + 1);
-        if (pairs.length > MAX_PARAMETERS) {
-            return values;
-        }
-        for (String pair : pairs) {
-            if (pair.isEmpty() || pair.contains(";")) {
-                continue;
-            }
-            String[] halves = pair.split("=", 2);
-            try {
-                String name = UrlEscapes.decode(halves[0], Part.OTHER);
-                String value = halves.length == 1 ? "" : UrlEscapes.decode(halves[1], Part.OTHER);
-                values.computeIfAbsent(name, _ -> new ArrayList<>()).add(value);
-            } catch (IllegalArgumentException _) {
-                // Go leaves out a pair with an invalid escape.
-            }
-        }
-        return values;
+        return GoQuery.parse(rawQuery, UTF_8).values();
     }
 
     private static <T> T explained(String text, Supplier<T> parser) {

@@ -4,10 +4,13 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
+import java.nio.charset.Charset;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
 
 /** Percent escapes, and the characters that Go allows without them in each part of a URL. */
-final class UrlEscapes {
+public final class UrlEscapes {
+    private static final Pattern BAD_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
     private static final String IN_HOST = "!$&'()*+,;=:[]<>\"";
     private static final String IN_PATH = "$&+,/:;=@";
 
@@ -24,11 +27,26 @@ final class UrlEscapes {
      * @throws IllegalArgumentException with Go's message
      */
     static String decode(String text, Part part) {
-        return new String(bytes(text, part), UTF_8);
+        return new String(bytes(text.getBytes(UTF_8), part), UTF_8);
     }
 
-    private static byte[] bytes(String text, Part part) {
-        byte[] in = text.getBytes(UTF_8);
+    /**
+     * Decodes a path or a parameter.
+     *
+     * @param charset gives the bytes of the text, which are then read as UTF-8
+     * @throws IllegalArgumentException with Go's message, unless the text {@link #isValid}
+     */
+    public static String decode(String text, Charset charset) {
+        byte[] in = text.getBytes(charset);
+        return new String(text.indexOf('%') < 0 ? in : bytes(in, Part.OTHER), UTF_8);
+    }
+
+    /** Whether two hexadecimal digits follow each percent sign. */
+    public static boolean isValid(String text) {
+        return text.indexOf('%') < 0 || !BAD_ESCAPE.matcher(text).find();
+    }
+
+    private static byte[] bytes(byte[] in, Part part) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         for (int i = 0; i < in.length; i += in[i] == '%' ? 3 : 1) {
             if (in[i] == '%') {
@@ -64,7 +82,7 @@ final class UrlEscapes {
 
     /** A path as it was written if that needs no more escapes, and otherwise escaped anew. */
     static String path(String written) {
-        byte[] decoded = bytes(written, Part.OTHER);
+        byte[] decoded = bytes(written.getBytes(UTF_8), Part.OTHER);
         if (written.chars().allMatch(c -> isPlain(c, IN_PATH + "!'()*[]%"))) {
             return written;
         }

@@ -1,26 +1,24 @@
 package io.jarnetes.etcd.extras.v2http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.storage.v2store.V2Error;
+import io.jarnetes.text.GoQuery;
 import io.jarnetes.text.GoStrconv;
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Fields of a request, read like Go's net/http does: fields in the body take precedence over those
  * in the query.
  */
 final class Form {
-    /** Go's limit. */
-    private static final int MAX_FIELDS = 10_000;
 
     private final Map<String, String> fields = new HashMap<>();
-    private @Nullable String failure;
 
     private Form() {}
 
@@ -34,67 +32,20 @@ final class Form {
         boolean sends = Set.of("POST", "PUT", "PATCH").contains(request.method());
         if (sends && type.equals("application/x-www-form-urlencoded")) {
             if (body.isTooLong()) {
-                form.fail("http: POST too large");
-            } else {
-                form.parse(body.text());
+                throw V2Error.INVALID_FORM.because("http: POST too large");
             }
+            form.add(GoQuery.parse(body.text(), UTF_8));
         }
-        form.parse(request.rawQuery());
-        if (form.failure != null) {
-            throw V2Error.INVALID_FORM.because(form.failure);
-        }
+        form.add(GoQuery.parse(request.rawQuery(), ISO_8859_1));
         return form;
     }
 
-    private void fail(String why) {
-        failure = failure == null ? why : failure;
-    }
-
-    private void parse(String text) {
-        String[] pairs = text.split("&", MAX_FIELDS + 1);
-        if (pairs.length > MAX_FIELDS) {
-            fail("number of URL query parameters exceeded limit");
-            return;
+    private void add(GoQuery query) {
+        String error = query.error();
+        if (error != null) {
+            throw V2Error.INVALID_FORM.because(error);
         }
-        for (String pair : pairs) {
-            if (pair.contains(";")) {
-                fail("invalid semicolon separator in query");
-                continue;
-            }
-            int equals = pair.indexOf('=');
-            String name = decoded(equals < 0 ? pair : pair.substring(0, equals));
-            String value = decoded(equals < 0 ? "" : pair.substring(equals + 1));
-            if (!pair.isEmpty() && name != null && value != null) {
-                fields.putIfAbsent(name, value);
-            }
-        }
-    }
-
-    private @Nullable String decoded(String text) {
-        if (text.indexOf('%') < 0) {
-            return text.replace('+', ' ');
-        }
-        ByteArrayOutputStream out = new ByteArrayOutputStream(text.length());
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        for (int i = 0; i < bytes.length; i++) {
-            if (bytes[i] != '%') {
-                out.write(bytes[i] == '+' ? ' ' : bytes[i]);
-                continue;
-            }
-            int high = i + 1 < bytes.length ? Character.digit(bytes[i + 1], 16) : -1;
-            int low = i + 2 < bytes.length ? Character.digit(bytes[i + 2], 16) : -1;
-            if (high < 0 || low < 0) {
-                int end = Math.min(bytes.length, i + 3);
-                fail(
-                        "invalid URL escape \""
-                                + new String(bytes, i, end - i, StandardCharsets.UTF_8)
-                                + "\"");
-                return null;
-            }
-            out.write(high << 4 | low);
-            i += 2;
-        }
-        return out.toString(StandardCharsets.UTF_8);
+        query.values().forEach((name, values) -> fields.putIfAbsent(name, values.getFirst()));
     }
 
     boolean has(String name) {

@@ -1,5 +1,8 @@
 package io.jarnetes.etcd.server.exchange;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.jarnetes.text.GoQuery;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.ssl.SslHandler;
@@ -9,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +32,6 @@ public record HttpRequestHead(
         @Nullable SSLSession session) {
 
     private static final int OBJECT_BYTES = 128;
-    private static final Pattern BAD_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
     private static final Pattern ORIGIN = Pattern.compile("^https?://[^/?]*");
 
     /**
@@ -51,22 +52,9 @@ public record HttpRequestHead(
                 method,
                 uri.path(),
                 uri.rawQuery(),
-                parameters(uri),
+                GoQuery.parse(uri.rawQuery(), ISO_8859_1).values(),
                 headers,
                 tls == null ? null : tls.engine().getSession());
-    }
-
-    /** Like Go, leaves out the parameters that have an invalid escape. */
-    private static Map<String, List<String>> parameters(QueryStringDecoder uri) {
-        if (!BAD_ESCAPE.matcher(uri.rawQuery()).find()) {
-            return uri.parameters();
-        }
-        String valid =
-                Pattern.compile("&")
-                        .splitAsStream(uri.rawQuery())
-                        .filter(BAD_ESCAPE.asPredicate().negate())
-                        .collect(Collectors.joining("&"));
-        return new QueryStringDecoder(valid, false).parameters();
     }
 
     /** An estimate of its memory. */
