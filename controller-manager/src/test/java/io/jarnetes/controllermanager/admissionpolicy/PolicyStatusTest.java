@@ -10,10 +10,10 @@ class PolicyStatusTest {
     void updatesTheObservedGeneration() {
         Resource policies = Resource.VALIDATING_ADMISSION_POLICIES;
         try (World world = new World()) {
-            world.put(policies, "{metadata: {name: p}, spec: {a: 1}}");
+            world.put(policies, "{metadata: {name: p}, spec: {failurePolicy: Fail}}");
             world.start(PolicyStatus::start);
             world.until("the first generation to be observed", () -> seen(world) == 1);
-            world.edit(policies, "p", "{spec: {a: 2}}");
+            world.edit(policies, "p", "{spec: {failurePolicy: Ignore}}");
             world.until("the second generation to be observed", () -> seen(world) == 2);
             world.until(
                     "status.typeChecking",

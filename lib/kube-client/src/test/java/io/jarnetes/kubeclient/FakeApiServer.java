@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -66,6 +67,7 @@ public final class FakeApiServer implements Settler.Server, AutoCloseable {
     private final AtomicInteger answering = new AtomicInteger();
     private final AtomicInteger requests = new AtomicInteger();
     private final List<Ask> writes = new ArrayList<>();
+    private final Set<String> invalid = new ConcurrentSkipListSet<>();
     private volatile Function<Ask, @Nullable ApiException> refusals = ask -> null;
     private volatile Predicate<JsonNode> allowed = spec -> false;
 
@@ -215,14 +217,19 @@ public final class FakeApiServer implements Settler.Server, AutoCloseable {
                 return;
             }
             Ask ask = ask(exchange.getRequestMethod(), path);
-            refuse(ask);
             Predicate<KubeObject> wanted = wanted(query.getOrDefault("fieldSelector", ""));
             ObjectNode tree = body.length == 0 ? Trees.object() : Json.parse(body);
             String type = exchange.getRequestHeaders().getFirst("Content-Type");
+            boolean strategic = type != null && type.contains("strategic");
+            if (body.length > 0) {
+                ModelCheck.problems(ask, tree, strategic)
+                        .forEach(problem -> invalid.add(ask + ": " + problem));
+            }
+            refuse(ask);
             answer(
                     exchange,
                     ask.method().equals("POST") ? 201 : 200,
-                    perform(ask, tree, type != null && type.contains("strategic"), wanted));
+                    perform(ask, tree, strategic, wanted));
         } finally {
             answering.decrementAndGet();
         }
@@ -369,9 +376,16 @@ public final class FakeApiServer implements Settler.Server, AutoCloseable {
         }
     }
 
+    /**
+     * Fails the test if {@link ModelCheck} found a problem in any write. An error in the response
+     * would not do that, because controllers ignore or retry errors.
+     */
     @Override
     public void close() {
         http.stop(0);
         threads.shutdownNow();
+        if (!invalid.isEmpty()) {
+            throw new AssertionError("invalid writes:\n" + String.join("\n", invalid));
+        }
     }
 }
