@@ -11,6 +11,7 @@ import io.jarnetes.etcd.server.peer.protocol.StreamType;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.handler.codec.http.DefaultHttpContent;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
@@ -29,6 +30,8 @@ final class StreamWriter {
     private static final int MAX_QUEUED = 4096;
 
     private static final long MAX_QUEUED_BYTES = 64L * 1024 * 1024;
+
+    private static final int BUFFER_BYTES = 8 * 1024;
     private static final int HEARTBEAT_MILLIS = PeerDialer.READ_TIMEOUT_MILLIS / 3;
 
     private final PeerContext context;
@@ -114,7 +117,6 @@ final class StreamWriter {
 
     private final class Connection {
         private final Channel channel;
-        private final Chunks chunks;
         private final StreamEncoder encoder = type.encoder();
         private final AtomicInteger queued = new AtomicInteger();
         private final AtomicLong queuedBytes = new AtomicLong();
@@ -122,7 +124,6 @@ final class StreamWriter {
 
         Connection(Channel channel) {
             this.channel = channel;
-            this.chunks = new Chunks(channel);
         }
 
         void begin() {
@@ -168,7 +169,7 @@ final class StreamWriter {
         }
 
         private void write(List<Message> messages, long size) {
-            ByteBuf buffer = chunks.begin();
+            ByteBuf buffer = channel.alloc().buffer(BUFFER_BYTES);
             for (Message m : messages) {
                 long start = System.nanoTime();
                 int before = buffer.readableBytes();
@@ -179,7 +180,7 @@ final class StreamWriter {
                 }
             }
             context.metrics().sentBytes(peer, buffer.readableBytes());
-            chunks.send(buffer)
+            channel.writeAndFlush(new DefaultHttpContent(buffer))
                     .addListener((ChannelFuture done) -> {
                         queued.addAndGet(-messages.size());
                         queuedBytes.addAndGet(-size);
@@ -192,10 +193,10 @@ final class StreamWriter {
         }
 
         private void heartbeat() {
-            ByteBuf buffer = chunks.begin();
+            ByteBuf buffer = channel.alloc().buffer(BUFFER_BYTES);
             encoder.encodeHeartbeat(buffer);
             context.metrics().sentBytes(peer, buffer.readableBytes());
-            chunks.send(buffer);
+            channel.writeAndFlush(new DefaultHttpContent(buffer));
         }
 
         void closeAfterQueued() {
