@@ -2,6 +2,7 @@ package io.jarnetes.launcher;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The configuration of a {@link ControlPlane}.
@@ -20,8 +21,8 @@ import java.util.List;
  * @param storageMediaType how objects are stored: application/json or
  *     application/vnd.kubernetes.protobuf
  * @param verbosity of the kube programs' logs
- * @param temporary whether the data can be lost: etcd doesn't sync to disk, and accepts
- *     transactions of any size, so that {@link ControlPlane#reset} needs only one
+ * @param temporary whether the data can be lost: etcd doesn't sync to disk, and {@link
+ *     ControlPlane#reset} works
  * @param sans more DNS names and IP addresses for the certificates of the API server and etcd
  * @param workers real workers, which exclude simulated nodes
  * @param components which components run, and their additional flags
@@ -239,23 +240,7 @@ public record UpOptions(
 
     /** The same options with another number of simulated nodes. */
     public UpOptions withNodes(int number) {
-        return new UpOptions(
-                dataDir,
-                members,
-                number,
-                bindAddress,
-                apiserverPort,
-                etcdClientPorts,
-                etcdPeerPorts,
-                controllerManagerPort,
-                schedulerPort,
-                insecureEtcd,
-                storageMediaType,
-                verbosity,
-                temporary,
-                sans,
-                workers,
-                components);
+        return copy(null, number, insecureEtcd, temporary, workers, components);
     }
 
     /**
@@ -263,65 +248,17 @@ public record UpOptions(
      * default ones are used.
      */
     public UpOptions withMembers(int number) {
-        return new UpOptions(
-                dataDir,
-                number,
-                nodes,
-                bindAddress,
-                apiserverPort,
-                fit(etcdClientPorts, clientPorts(number)),
-                fit(etcdPeerPorts, peerPorts(number)),
-                controllerManagerPort,
-                schedulerPort,
-                insecureEtcd,
-                storageMediaType,
-                verbosity,
-                temporary,
-                sans,
-                workers,
-                components);
+        return copy(number, nodes, insecureEtcd, temporary, workers, components);
     }
 
     /** The same options with real workers; if there are any, without simulated nodes. */
     public UpOptions withWorkers(WorkerOptions real) {
-        return new UpOptions(
-                dataDir,
-                members,
-                real.enabled() ? 0 : nodes,
-                bindAddress,
-                apiserverPort,
-                etcdClientPorts,
-                etcdPeerPorts,
-                controllerManagerPort,
-                schedulerPort,
-                insecureEtcd,
-                storageMediaType,
-                verbosity,
-                temporary,
-                sans,
-                real,
-                components);
+        return copy(null, real.enabled() ? 0 : nodes, insecureEtcd, temporary, real, components);
     }
 
     /** The same options with other components; for the API alone, without simulated nodes. */
     public UpOptions withComponents(ComponentOptions chosen) {
-        return new UpOptions(
-                dataDir,
-                members,
-                chosen.apiOnly() ? 0 : nodes,
-                bindAddress,
-                apiserverPort,
-                etcdClientPorts,
-                etcdPeerPorts,
-                controllerManagerPort,
-                schedulerPort,
-                insecureEtcd,
-                storageMediaType,
-                verbosity,
-                temporary,
-                sans,
-                workers,
-                chosen);
+        return copy(null, chosen.apiOnly() ? 0 : nodes, insecureEtcd, temporary, workers, chosen);
     }
 
     /** The same options with nodes that check Pods, as those of {@code up} do. */
@@ -343,23 +280,7 @@ public record UpOptions(
 
     /** The same options, but with plain HTTP for etcd. */
     public UpOptions withInsecureEtcd() {
-        return new UpOptions(
-                dataDir,
-                members,
-                nodes,
-                bindAddress,
-                apiserverPort,
-                etcdClientPorts,
-                etcdPeerPorts,
-                controllerManagerPort,
-                schedulerPort,
-                true,
-                storageMediaType,
-                verbosity,
-                temporary,
-                sans,
-                workers,
-                components);
+        return copy(null, nodes, true, temporary, workers, components);
     }
 
     /**
@@ -367,20 +288,35 @@ public record UpOptions(
      * ControlPlane#reset}.
      */
     public UpOptions withTemporaryData() {
+        return copy(null, nodes, insecureEtcd, true, workers, components);
+    }
+
+    /**
+     * @param newMembers null to keep the members and their ports
+     */
+    private UpOptions copy(
+            @Nullable Integer newMembers,
+            int nodes,
+            boolean insecureEtcd,
+            boolean temporary,
+            WorkerOptions workers,
+            ComponentOptions components) {
         return new UpOptions(
                 dataDir,
-                members,
+                newMembers == null ? members : newMembers,
                 nodes,
                 bindAddress,
                 apiserverPort,
-                etcdClientPorts,
-                etcdPeerPorts,
+                newMembers == null
+                        ? etcdClientPorts
+                        : fit(etcdClientPorts, clientPorts(newMembers)),
+                newMembers == null ? etcdPeerPorts : fit(etcdPeerPorts, peerPorts(newMembers)),
                 controllerManagerPort,
                 schedulerPort,
                 insecureEtcd,
                 storageMediaType,
                 verbosity,
-                true,
+                temporary,
                 sans,
                 workers,
                 components);

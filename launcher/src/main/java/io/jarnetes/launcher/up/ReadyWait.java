@@ -45,7 +45,8 @@ public record ReadyWait(
             over.thenRun(etcd::close);
             Readiness readiness =
                     new Readiness(api, etcd, options, lines, directory.identity(), shown);
-            // A start loads classes all along, however slow the machine is, but not for ever.
+            // Class loading counts as progress: it continues in a slow start, and stops in a
+            // stuck one.
             ProgressTimeout timeout =
                     new ProgressTimeout(READY_LIMIT, () -> readiness.passed() + loadedClasses());
             while (!readiness.look()

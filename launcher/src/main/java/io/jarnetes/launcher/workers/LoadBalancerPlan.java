@@ -56,15 +56,15 @@ final class LoadBalancerPlan {
                 services.stream()
                         .sorted(Comparator.comparing(KubeObject::creationTimestamp))
                         .toList();
-        // Nobody loses an address, and a wish comes before those who take any.
+        // Keep existing addresses, then grant requested ones, then assign free ones.
         for (KubeObject service : oldestFirst) {
-            if (wish(service).isEmpty() || wish(service).equals(present(service))) {
-                assign(service, present(service), free);
+            if (requestedIp(service).isEmpty() || requestedIp(service).equals(currentIp(service))) {
+                assign(service, currentIp(service), free);
             }
         }
-        oldestFirst.forEach(service -> assign(service, wish(service), free));
+        oldestFirst.forEach(service -> assign(service, requestedIp(service), free));
         for (KubeObject service : oldestFirst) {
-            if (wish(service).isEmpty() && !free.isEmpty()) {
+            if (requestedIp(service).isEmpty() && !free.isEmpty()) {
                 assign(service, free.getFirst(), free);
             }
         }
@@ -77,7 +77,7 @@ final class LoadBalancerPlan {
     }
 
     /** The address in a Service's status, or nothing. */
-    static String present(KubeObject service) {
+    static String currentIp(KubeObject service) {
         return Trees.text(service.at("status", "loadBalancer", "ingress").path(0), "ip");
     }
 
@@ -87,15 +87,15 @@ final class LoadBalancerPlan {
     }
 
     /** Why a Service has no address. */
-    String obstacle(KubeObject service) {
+    String failureReason(KubeObject service) {
         if (pool.isEmpty()) {
             return "no worker with the image jarnetes-worker has joined, and only those take addresses";
         }
         String range = pool.getFirst() + " to " + pool.getLast();
-        return wish(service).isEmpty()
+        return requestedIp(service).isEmpty()
                 ? "all addresses from %s are in use".formatted(range)
                 : "loadBalancerIP %s must be a free address from %s"
-                        .formatted(wish(service), range);
+                        .formatted(requestedIp(service), range);
     }
 
     /** The value of a Node's annotation {@link #HELD}. */
@@ -136,7 +136,7 @@ final class LoadBalancerPlan {
                                 && endpoint.path("conditions").path("ready").asBoolean(true));
     }
 
-    private static String wish(KubeObject service) {
+    private static String requestedIp(KubeObject service) {
         return service.text("spec", "loadBalancerIP");
     }
 

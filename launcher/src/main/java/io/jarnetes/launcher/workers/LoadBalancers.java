@@ -70,8 +70,8 @@ final class LoadBalancers implements AutoCloseable {
             String address = plan.address(service);
             publish(client, service, address);
             if (address.isEmpty()) {
-                events.warning(service, "SyncLoadBalancerFailed", plan.obstacle(service));
-            } else if (!address.equals(LoadBalancerPlan.present(service))) {
+                events.warning(service, "SyncLoadBalancerFailed", plan.failureReason(service));
+            } else if (!address.equals(LoadBalancerPlan.currentIp(service))) {
                 events.normal(service, "EnsuredLoadBalancer", "Assigned the address " + address);
             }
         }
@@ -101,7 +101,7 @@ final class LoadBalancers implements AutoCloseable {
     }
 
     private static void publish(ApiClient client, KubeObject service, String address) {
-        if (address.equals(LoadBalancerPlan.present(service))) {
+        if (address.equals(LoadBalancerPlan.currentIp(service))) {
             return;
         }
         ObjectNode status = service.copyOfStatus();

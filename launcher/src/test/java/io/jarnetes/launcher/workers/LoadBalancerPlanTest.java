@@ -81,14 +81,15 @@ class LoadBalancerPlanTest {
         LoadBalancerPlan full = new LoadBalancerPlan(many, nodes, List.of());
         assertThat(full.address(many.get(48))).isEqualTo("192.0.2.248");
         assertThat(full.address(many.getLast())).isEmpty();
-        assertThat(full.obstacle(many.getLast())).contains("192.0.2.200 to 192.0.2.249 are in use");
+        assertThat(full.failureReason(many.getLast()))
+                .contains("192.0.2.200 to 192.0.2.249 are in use");
 
         ObjectNode foreign = FIRST.copy();
         foreign.withObjectProperty("metadata").remove("labels");
         LoadBalancerPlan none =
                 new LoadBalancerPlan(many, List.of(new Node(KubeObject.of(foreign))), List.of());
         assertThat(none.address(many.getFirst())).isEmpty();
-        assertThat(none.obstacle(many.getFirst())).contains("no worker");
+        assertThat(none.failureReason(many.getFirst())).contains("no worker");
     }
 
     @Test

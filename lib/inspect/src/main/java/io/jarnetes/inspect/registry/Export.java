@@ -28,7 +28,10 @@ public final class Export {
     private static final String OTHER = "other built-in types";
     private static final String DEFAULT_ACCOUNT = "the default ServiceAccount";
 
-    /** Bare Pods precede the limits, which they may be older than. Custom resources follow. */
+    /**
+     * Standalone Pods come before LimitRanges and quotas, which might reject them. Custom resources
+     * follow.
+     */
     private static final List<String> ORDER =
             List.of(
                     "serviceaccounts",
