@@ -58,7 +58,10 @@ public record CommandLine(String program, List<String> args) {
      * @throws UserException if there is none of that name
      */
     public Program find() {
-        Map<String, Supplier<Program>> programs = Programs.all();
+        // The table of all commands loads their classes, which would slow each etcdctl down.
+        Map<String, Supplier<Program>> standalone = Programs.standalone();
+        Map<String, Supplier<Program>> programs =
+                standalone.containsKey(program) ? standalone : Programs.all();
         Supplier<Program> found = programs.get(program);
         if (found != null) {
             return found.get();

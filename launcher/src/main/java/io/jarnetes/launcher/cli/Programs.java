@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** All commands by name. A command's classes are loaded only when it is called. */
+/** All commands by name. */
 public final class Programs {
 
     private Programs() {}
@@ -40,6 +40,13 @@ public final class Programs {
     public static Map<String, Supplier<Program>> all() {
         Map<String, Supplier<Program>> programs = new LinkedHashMap<>();
         own().forEach((name, command) -> programs.put(name, command::get));
+        programs.putAll(standalone());
+        return programs;
+    }
+
+    /** The programs that other modules implement. */
+    static Map<String, Supplier<Program>> standalone() {
+        Map<String, Supplier<Program>> programs = new LinkedHashMap<>();
         programs.put("etcd", () -> new EtcdProgram(new EtcdExtras()));
         programs.put("kube-apiserver", io.jarnetes.apiserver.server.KubeApiserver::new);
         programs.put(

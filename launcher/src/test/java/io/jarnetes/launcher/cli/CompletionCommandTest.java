@@ -42,18 +42,21 @@ class CompletionCommandTest {
         assertThat(offered(script, "hack/run", "st")).containsExactly("status", "stop");
         assertThat(offered(script, "hack/run", "up", "--no")).containsExactly("--nodes");
         assertThat(offered(script, "hack/run", "pki", "i")).containsExactly("init", "inspect");
-        assertThat(offered(script, "hack/run", "up", "--data-dir", "")).isEmpty();
+        assertThat(offered(script, "hack/run", "snapshot", "--data-dir", "")).isEmpty();
+        assertThat(offered(script, "hack/run", "pki", "init", "--ou")).containsExactly("--out");
     }
 
     @Test
     void theOtherShells() throws Exception {
         assertThat(script("zsh"))
                 .startsWith("#compdef jarnetes\n")
-                .contains("up) compadd -- --data-dir", "compdef _jarnetes jarnetes hack/run\n");
+                .contains(
+                        "'jarnetes up') commands=() flags=('--",
+                        "compdef _jarnetes jarnetes hack/run;");
         assertThat(script("fish"))
                 .contains(
-                        "complete -c jarnetes -f -n __fish_use_subcommand -a 'up status",
-                        "complete -c run -n '__fish_seen_subcommand_from up' -l members -d");
+                        "complete -c jarnetes -c run -n '__jarnetes_at \"jarnetes\"' -f -a status",
+                        "'__jarnetes_at \"jarnetes up\"' -l members -r -d");
         assertThatThrownBy(() -> script("tcsh"))
                 .hasMessage("no completion for \"tcsh\"; choose bash, zsh or fish");
     }

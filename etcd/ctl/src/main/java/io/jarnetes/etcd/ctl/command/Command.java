@@ -127,6 +127,12 @@ public final class Command {
         return this;
     }
 
+    /** Sets flags that were declared elsewhere, for a command that is only completed. */
+    public Command withFlags(Flags declared) {
+        flags = declared;
+        return this;
+    }
+
     /** The command's flags, for declaring more. */
     public Flags flags() {
         Flags known = flags;

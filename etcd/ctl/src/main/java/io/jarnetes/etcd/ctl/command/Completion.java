@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * that no program is started while the user types.
  */
 public final class Completion {
-    private static final List<String> SHELLS = List.of("bash", "zsh", "fish");
+    public static final List<String> SHELLS = List.of("bash", "zsh", "fish");
 
     /** Flags with a fixed set of values. */
     private static final Map<String, String> CHOICES = new LinkedHashMap<>();
@@ -27,9 +27,14 @@ public final class Completion {
     }
 
     private final String program;
+    private final List<String> names;
     private final List<Command> commands = new ArrayList<>();
 
-    private Completion(Command root) {
+    /**
+     * @param names the names or paths by which users call the program
+     */
+    public Completion(Command root, List<String> names) {
+        this.names = names;
         program = root.name();
         gather(root);
     }
@@ -55,10 +60,13 @@ public final class Completion {
                         fish:  %1$s completion fish | source
                         """
                                 .formatted(root.name()))
-                .does(args -> out.print(new Completion(root).script(args.getFirst())));
+                .does(args ->
+                        out.print(
+                                new Completion(root, List.of(root.name()))
+                                        .script(args.getFirst())));
     }
 
-    private String script(String shell) {
+    public String script(String shell) {
         return switch (shell) {
             case "bash" -> bash();
             case "zsh" -> zsh();
@@ -86,8 +94,9 @@ public final class Completion {
     }
 
     /** The branches of a {@code case} in bash and zsh that list the values of each flag. */
-    private static String choices(String action) {
-        StringBuilder text = new StringBuilder();
+    private static String choices(String action, String folders) {
+        StringBuilder text =
+                new StringBuilder("    --data-dir | --out) " + folders + "; return ;;\n");
         CHOICES.forEach((flag, words) -> {
             String letter = flag.equals("write-out") ? " | -w" : "";
             text.append(
@@ -105,7 +114,7 @@ public final class Completion {
         text.append("    case \"$at ${COMP_WORDS[i]}\" in\n");
         text.append("      %s) at+=\" ${COMP_WORDS[i]}\" ;;\n".formatted(paths(" | ")));
         text.append("    esac\n  done\n  case $before in\n");
-        text.append(choices("COMPREPLY=($(compgen -W '%s' -- \"$word\"))"));
+        text.append(choices("COMPREPLY=($(compgen -W '%s' -- \"$word\"))", "COMPREPLY=()"));
         text.append("  esac\n  case $at in\n");
         for (Command command : commands) {
             String below =
@@ -121,7 +130,7 @@ public final class Completion {
         }
         text.append("  esac\n  [[ $word == -* ]] && commands=$flags\n");
         text.append("  COMPREPLY=($(compgen -W \"$commands\" -- \"$word\"))\n}\n");
-        text.append("complete -o default -F _%s %s\n".formatted(program, program));
+        text.append("complete -o default -F _%s %s\n".formatted(program, String.join(" ", names)));
         return text.toString();
     }
 
@@ -142,7 +151,7 @@ public final class Completion {
         text.append("    case \"$at ${words[i]}\" in\n");
         text.append("      %s) at+=\" ${words[i]}\" ;;\n".formatted(paths(" | ")));
         text.append("    esac\n  done\n  case ${words[CURRENT-1]} in\n");
-        text.append(choices("compadd %s"));
+        text.append(choices("compadd %s", "_files -/"));
         text.append("  esac\n  case $at in\n");
         for (Command command : commands) {
             String below =
@@ -163,7 +172,7 @@ public final class Completion {
         text.append("  else\n    _files\n  fi\n}\n");
         text.append(
                 "if [[ $funcstack[1] == _%s ]]; then _%s; else compdef _%s %s; fi\n"
-                        .formatted(program, program, program, program));
+                        .formatted(program, program, program, String.join(" ", names)));
         return text.toString();
     }
 
@@ -183,7 +192,9 @@ public final class Completion {
         for (Command command : commands) {
             String where =
                     "complete -c %s -n %s"
-                            .formatted(program, quoted(at + " \"" + command.path() + "\""));
+                            .formatted(
+                                    String.join(" -c ", names).replaceAll("\\S*/", ""),
+                                    quoted(at + " \"" + command.path() + "\""));
             for (Command child : command.children()) {
                 text.append(
                         "%s -f -a %s -d %s\n"
