@@ -1,5 +1,6 @@
 package io.jarnetes.pki;
 
+import io.jarnetes.os.Folders;
 import io.jarnetes.text.pem.Pem;
 import java.io.File;
 import java.io.IOException;
@@ -374,7 +375,7 @@ public final class PkiDirectory {
     public List<Entry> entries() {
         List<Entry> entries = new ArrayList<>();
         try (Stream<Path> files = Files.walk(dir)) {
-            files.filter(file -> file.toString().endsWith(".crt"))
+            files.filter(file -> file.toString().endsWith(".crt") && !Folders.isClutter(file))
                     .sorted()
                     .forEach(file -> {
                         String name =

@@ -102,7 +102,7 @@ public final class DataDirectory implements AutoCloseable {
         if (!Files.isDirectory(dir) || Files.exists(dir.resolve(Remembered.FILE))) {
             return;
         }
-        try (Stream<Path> files = Files.list(dir)) {
+        try (Stream<Path> files = Folders.list(dir)) {
             List<String> others =
                     files.filter(file -> !isJoinFolder(file))
                             .map(file -> String.valueOf(file.getFileName()))
@@ -187,7 +187,7 @@ public final class DataDirectory implements AutoCloseable {
                 // On Windows, the file stays in the directory until it is closed.
                 lock.close();
                 if (made) {
-                    Files.deleteIfExists(dir);
+                    Folders.deleteIfEmpty(dir);
                 }
             }
         } catch (IOException e) {
@@ -197,7 +197,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private List<Path> entries() throws IOException {
-        try (Stream<Path> files = Files.list(dir)) {
+        try (Stream<Path> files = Folders.list(dir)) {
             return files.toList();
         }
     }

@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.directory;
 
 import io.jarnetes.base.log.RotatedFile;
+import io.jarnetes.os.Folders;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ public record Logs(Path folder) {
             return List.of();
         }
         List<Path> files;
-        try (Stream<Path> all = Files.list(folder.toAbsolutePath())) {
+        try (Stream<Path> all = Folders.list(folder.toAbsolutePath())) {
             files = all.filter(file -> file.toString().endsWith(SUFFIX)).toList();
         }
         Set<Path> backups =

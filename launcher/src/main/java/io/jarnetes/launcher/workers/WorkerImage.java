@@ -4,6 +4,7 @@ import io.jarnetes.base.output.Sentence;
 import io.jarnetes.inspect.TemporaryFolder;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.os.Folders;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.JarURLConnection;
@@ -87,7 +88,9 @@ final class WorkerImage {
 
     private void read(JarFile jar) throws IOException {
         for (JarEntry entry : Collections.list(jar.entries())) {
-            if (entry.getName().startsWith(FOLDER) && !entry.isDirectory()) {
+            if (entry.getName().startsWith(FOLDER)
+                    && !entry.isDirectory()
+                    && !Folders.isClutter(entry.getName().substring(FOLDER.length()))) {
                 try (InputStream in = jar.getInputStream(entry)) {
                     files.put(
                             entry.getName().substring(FOLDER.length()),
@@ -98,7 +101,7 @@ final class WorkerImage {
     }
 
     private void read(Path folder) throws IOException {
-        try (Stream<Path> all = Files.list(folder)) {
+        try (Stream<Path> all = Folders.list(folder)) {
             for (Path file : all.toList()) {
                 files.put(String.valueOf(file.getFileName()), Files.readString(file));
             }

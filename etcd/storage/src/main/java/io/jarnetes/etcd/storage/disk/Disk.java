@@ -16,7 +16,10 @@ public interface Disk {
     /** Whether there is a file or directory of this name. */
     boolean exists(Path path);
 
-    /** The names in a directory, sorted; empty when there is no such directory. */
+    /**
+     * The names in a directory, sorted, without those of file managers' files; empty when there is
+     * no such directory.
+     */
     List<String> list(Path directory);
 
     /** Creates a directory and its parents with mode 0700; an existing one is left unchanged. */

@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.storage.disk;
 
+import io.jarnetes.os.Folders;
 import io.jarnetes.os.Platform;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -61,7 +62,7 @@ final class FileDisk implements Disk {
 
     @Override
     public List<String> list(Path directory) {
-        try (Stream<Path> entries = Files.list(directory)) {
+        try (Stream<Path> entries = Folders.list(directory)) {
             return entries.limit(LONGEST_LISTING)
                     .map(entry -> entry.getFileName().toString())
                     .sorted()
@@ -105,7 +106,7 @@ final class FileDisk implements Disk {
     @Override
     public boolean delete(Path path) {
         try {
-            return Files.deleteIfExists(path);
+            return Folders.deleteIfEmpty(path);
         } catch (IOException e) {
             throw new DiskException(path, "cannot delete: " + Reasons.of(e), e);
         }
