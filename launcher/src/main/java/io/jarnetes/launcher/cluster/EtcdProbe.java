@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.cluster;
 
+import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.pki.PkiDirectory;
 import java.time.Duration;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.jarnetes.launcher.cluster;
 import io.jarnetes.base.Load;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.launcher.workers.Worker;
 import io.jarnetes.pki.PkiDirectory;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.cluster;
 
 import io.jarnetes.launcher.directory.MemberData;
+import io.jarnetes.launcher.network.ApiProbe;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.jarnetes.launcher.cluster;
 import io.jarnetes.kubeclient.StoppedException;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.launcher.workers.Worker;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 /**
- * The names and addresses under which a control plane is reached. Nothing here sends a packet, and
- * only systems other than Linux look up a name.
+ * The names and addresses under which a control plane is reached, and {@link ApiProbe}, which asks
+ * a component there.
  */
 @NullMarked
 package io.jarnetes.launcher.network;

@@ -2,12 +2,12 @@ package io.jarnetes.launcher.up;
 
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.cluster.ApiProbe;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.Components;
 import io.jarnetes.launcher.cluster.EtcdProbe;
 import io.jarnetes.launcher.cluster.Readiness;
 import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import io.jarnetes.pki.PkiDirectory;

@@ -3,6 +3,7 @@ package io.jarnetes.launcher.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.log.Log;
+import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.net.server.WebServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.cluster;
+package io.jarnetes.launcher.network;
 
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.kubeclient.ApiClient;
@@ -57,7 +57,7 @@ public final class ApiProbe implements AutoCloseable {
      *
      * @param pki null if etcd speaks plain HTTP
      */
-    static ApiProbe member(String endpoint, @Nullable PkiDirectory pki, Duration limit) {
+    public static ApiProbe member(String endpoint, @Nullable PkiDirectory pki, Duration limit) {
         return new ApiProbe(
                 pki == null
                         ? new KubeConfig(endpoint, null, null, null, null, false)
@@ -104,7 +104,7 @@ public final class ApiProbe implements AutoCloseable {
     }
 
     /** The answer to a successful POST; empty if it fails. */
-    Optional<JsonNode> post(String path, Map<String, Object> body) {
+    public Optional<JsonNode> post(String path, Map<String, Object> body) {
         try {
             return Optional.of(client.create(path, JsonMapper.shared().valueToTree(body)).tree());
         } catch (ApiException e) {
@@ -113,17 +113,17 @@ public final class ApiProbe implements AutoCloseable {
     }
 
     /** Secrets whose key is lost don't count here: the rest of the cluster is still of use. */
-    boolean isReady() {
+    public boolean isReady() {
         return get("/readyz?exclude=informer-sync").isPresent();
     }
 
     /** What to say of a server that hasn't answered: it may be gone, or only slow. */
-    String noAnswer() {
+    public String noAnswer() {
         return timedOut ? "no answer in " + limit.toSeconds() + " s" : "no answer";
     }
 
     /** Whether the server answers at all, even with an error. */
-    boolean answers() {
+    public boolean answers() {
         try {
             client.text("/readyz");
             return true;
