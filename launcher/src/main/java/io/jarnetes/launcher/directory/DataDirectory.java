@@ -28,7 +28,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /** A first start that failed leaves logs, and a lab that starts over keeps its snapshots. */
     private static final List<String> WITHOUT_CLUSTER =
-            List.of(DirectoryLock.FILE, LOGS, SNAPSHOTS);
+            List.of(DirectoryLock.FILE, LockHolder.FILE, LOGS, SNAPSHOTS);
 
     /** The disk space that a member of etcd needs to start: the first segment of its log. */
     private static final long MEMBER_BYTES = 64_000_000;

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The lock of a data directory. The first byte of the lock file is locked while a control plane
  * holds the directory, the second one while it is ready. The operating system releases both however
- * the process ends, so a dead control plane never looks alive.
+ * the process ends, so a dead control plane never looks alive. If no lock is visible, {@link
+ * LockHolder} decides.
  */
 public final class DirectoryLock implements AutoCloseable {
 
@@ -35,14 +36,19 @@ public final class DirectoryLock implements AutoCloseable {
 
     private static final long RETRY_NANOS = 5_000_000;
 
+    private final Path dir;
     private final FileChannel channel;
 
-    private DirectoryLock(FileChannel channel) {
+    private DirectoryLock(Path dir, FileChannel channel) {
+        this.dir = dir;
         this.channel = channel;
     }
 
     /** Takes the lock; returns empty if a running control plane has it. */
     static Optional<DirectoryLock> take(Path dir) throws IOException {
+        if (isHeldUnseen(dir)) {
+            return Optional.empty();
+        }
         FileChannel channel =
                 FileChannel.open(
                         dir.resolve(FILE),
@@ -52,7 +58,8 @@ public final class DirectoryLock implements AutoCloseable {
         ProgressTimeout timeout = new ProgressTimeout(CHECK_LIMIT);
         for (int i = 0; i < TRIES || (isOnlyChecked(channel) && !timeout.exhausted()); i++) {
             if (tryLock(channel, HELD, false) != null) {
-                return Optional.of(new DirectoryLock(channel));
+                LockHolder.write(dir);
+                return Optional.of(new DirectoryLock(dir, channel));
             }
             LockSupport.parkNanos(RETRY_NANOS);
         }
@@ -73,14 +80,19 @@ public final class DirectoryLock implements AutoCloseable {
 
     /** Whether a running control plane holds the directory. */
     public static boolean isHeld(Path dir) {
-        return isLocked(dir, HELD);
+        return isLocked(dir, HELD) || LockHolder.runs(dir);
     }
 
     /**
      * Whether the control plane that holds the directory is ready, or was before it began to stop.
      */
     public static boolean isReady(Path dir) {
-        return isLocked(dir, READY);
+        return isLocked(dir, READY)
+                || (isHeldUnseen(dir) && Files.exists(DataDirectory.envFile(dir)));
+    }
+
+    private static boolean isHeldUnseen(Path dir) {
+        return !isLocked(dir, HELD) && LockHolder.runs(dir);
     }
 
     private static boolean isLocked(Path dir, long at) {
@@ -111,6 +123,11 @@ public final class DirectoryLock implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        channel.close();
+        try (channel) {
+            // At a second close, the file may be the next holder's.
+            if (channel.isOpen()) {
+                Files.deleteIfExists(dir.resolve(LockHolder.FILE));
+            }
+        }
     }
 }

@@ -1,0 +1,102 @@
+package io.jarnetes.launcher.directory;
+
+import io.jarnetes.base.Load;
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.network.ApiProbe;
+import io.jarnetes.launcher.network.BindAddress;
+import io.jarnetes.launcher.network.Hosts;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.pki.PkiDirectory;
+import io.jarnetes.text.pem.TlsException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Records who has a {@link DirectoryLock}, because shared folders don't always pass locks on. The
+ * file's lines are the {@link ProcessId}, the process's start time, and the directory. It outlasts
+ * a crash, so it counts only while that process lives or the cluster's ports answer.
+ */
+final class LockHolder {
+
+    static final String FILE = "jarnetes.holder";
+
+    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
+
+    private LockHolder() {}
+
+    static void write(Path dir) {
+        String started = started(ProcessHandle.current()).orElse("");
+        try {
+            Files.writeString(
+                    dir.resolve(FILE), ProcessId.current().text() + "\n" + started + "\n" + dir);
+        } catch (IOException e) {
+            // The lock alone must do, so that a snapshot can still be saved from a full disk.
+        }
+    }
+
+    static boolean runs(Path dir) {
+        String[] lines;
+        try {
+            lines = Files.readString(dir.resolve(FILE)).split("\n", 3);
+            if (lines.length < 3 || isCopy(dir, Path.of(lines[2]))) {
+                return false;
+            }
+        } catch (IOException | InvalidPathException e) {
+            return false;
+        }
+        ProcessId id = ProcessId.parse(lines[0]);
+        Optional<ProcessHandle> process = id.handle();
+        if (process.isEmpty() && !id.elsewhere()) {
+            return false;
+        }
+        return process.flatMap(LockHolder::started).equals(Optional.of(lines[1]))
+                || anyPortAnswers(dir);
+    }
+
+    private static boolean isCopy(Path dir, Path original) throws IOException {
+        return Files.exists(original) && !Files.isSameFile(dir, original);
+    }
+
+    /** Empty for a zombie, which keeps its ID and start time, but has no command. */
+    private static Optional<String> started(ProcessHandle process) {
+        ProcessHandle.Info info = process.info();
+        return info.command()
+                .filter(command -> !command.isEmpty())
+                .flatMap(_ -> info.startInstant())
+                .map(Instant::toString);
+    }
+
+    /** Another cluster may have the ports by now, so only a certificate from our CAs counts. */
+    private static boolean anyPortAnswers(Path dir) {
+        UpOptions last = Remembered.read(dir).lastStart();
+        PkiDirectory pki =
+                new PkiDirectory(dir.resolve("pki"), Clock.systemUTC(), new SecureRandom());
+        Duration limit = Load.stretch(ANSWER_LIMIT);
+        String apiserver = url(last.apiserverBindAddress(), last.apiserverPort());
+        return answers(() -> ApiProbe.administrator(apiserver, pki, limit))
+                || last.etcdClientPorts().stream()
+                        .map(port -> url(last.bindAddress(), port))
+                        .anyMatch(url -> answers(() -> ApiProbe.member(url, pki, limit)));
+    }
+
+    private static String url(String bindAddress, int port) {
+        return Hosts.url("https", BindAddress.of(bindAddress).local(), port);
+    }
+
+    private static boolean answers(Supplier<ApiProbe> server) {
+        try (ApiProbe probe = server.get()) {
+            return probe.answers();
+        } catch (UserException | TlsException | IllegalStateException e) {
+            // The certificates are missing or damaged, which a start repairs or reports.
+            return false;
+        }
+    }
+}
