@@ -1,0 +1,67 @@
+package io.jarnetes.tests.architecture;
+
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.properties.HasName;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+
+/** The rules of ARCHITECTURE.md for the launcher and for inspect. */
+@AnalyzeClasses(
+        packages = "io.jarnetes",
+        importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})
+class LauncherArchitectureTest {
+
+    private static final DescribedPredicate<HasName> ENTRY_POINTS =
+            named("Launcher|ControlPlane|Repeater|install\\.\\w+Rehearsal");
+
+    /** Users compile against these, so they can't move below the packages that need them. */
+    private static final DescribedPredicate<HasName> RELEASED_VALUES =
+            named("(Up|Worker|Component)Options|ComponentStatus|Progress|workers\\.Worker");
+
+    private static DescribedPredicate<HasName> named(String names) {
+        // An array's name begins with "[L", and every enum has an array of its values.
+        return nameMatching("(\\[L)?io\\.jarnetes\\.launcher\\.(" + names + ")(\\$.*)?;?");
+    }
+
+    @ArchTest
+    static final ArchRule never14ThePackagesFormNoCycles =
+            slices().matching("io.jarnetes.launcher.(**)")
+                    .should()
+                    .beFreeOfCycles()
+                    .ignoreDependency(ENTRY_POINTS, alwaysTrue())
+                    .ignoreDependency(alwaysTrue(), RELEASED_VALUES);
+
+    /** The rule above doesn't see cycles that pass through these classes. */
+    @ArchTest
+    static final ArchRule never14NoCyclePassesThroughTheTop =
+            noClasses()
+                    .that(not(ENTRY_POINTS))
+                    .should()
+                    .dependOnClassesThat(
+                            resideInAPackage("io.jarnetes.launcher")
+                                    .and(not(RELEASED_VALUES))
+                                    .or(ENTRY_POINTS));
+
+    @ArchTest
+    static final ArchRule never14OnlyEntryPointsImportTheCommands =
+            noClasses()
+                    .that(not(ENTRY_POINTS))
+                    .and()
+                    .resideOutsideOfPackage("io.jarnetes.launcher.cli..")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage("io.jarnetes.launcher.cli..");
+
+    @ArchTest
+    static final ArchRule never14InspectHasNoCycles =
+            slices().matching("io.jarnetes.inspect.(**)").should().beFreeOfCycles();
+}
