@@ -2,8 +2,8 @@ package io.jarnetes.bench;
 
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import io.jarnetes.base.NettyTransport;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.epoll.EpollSocketChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +25,7 @@ final class Connections implements AutoCloseable {
         return NettyChannelBuilder.forAddress("127.0.0.1", port)
                 .usePlaintext()
                 .eventLoopGroup(loops)
-                .channelType(EpollSocketChannel.class)
+                .channelType(NettyTransport.clientChannel(loops))
                 .directExecutor()
                 .offloadExecutor(task -> loops.next().execute(task))
                 .disableRetry()

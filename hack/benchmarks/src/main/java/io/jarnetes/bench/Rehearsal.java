@@ -8,21 +8,21 @@ import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.MetadataUtils;
+import io.jarnetes.base.NettyTransport;
 import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseGrantRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseKeepAliveRequest;
 import io.jarnetes.etcd.rpc.MetadataKeys;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.epoll.EpollIoHandler;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
  * The training run for etcd's start-up cache: it makes each kind of request that clients send to a
- * member, often enough for the cache to get their profiles. {@code hack/lib/train} calls it with
- * the client port of a lone member, and then those of a cluster.
+ * member, often enough for the cache to get their profiles. The launcher's {@code Recipes} calls it
+ * with the client port of a lone member, and then those of a cluster.
  */
 final class Rehearsal {
     private static final int CONNECTIONS = 12;
@@ -37,7 +37,7 @@ final class Rehearsal {
     private Rehearsal() {}
 
     public static void main(String[] args) throws Exception {
-        var loops = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
+        var loops = new MultiThreadIoEventLoopGroup(1, NettyTransport.ioHandlers());
         List<Integer> ports = Stream.of(args).map(Integer::valueOf).toList();
         List<Workload> all =
                 List.of(
@@ -54,7 +54,7 @@ final class Rehearsal {
                 (channel, random, done) ->
                         all.get(random.nextInt(all.size())).start(channel, random, done);
         try (Connections connections = new Connections(loops, ports, CONNECTIONS)) {
-            // Only one member is known to be ready. The script ends a wait that leads nowhere.
+            // Only one member is known to be ready. The training ends a wait that leads nowhere.
             for (int i = 0; i < CONNECTIONS; i++) {
                 KVGrpc.newBlockingStub(connections.get(i))
                         .withWaitForReady()

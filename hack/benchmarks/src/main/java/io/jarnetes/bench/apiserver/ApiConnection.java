@@ -1,5 +1,6 @@
 package io.jarnetes.bench.apiserver;
 
+import io.jarnetes.base.NettyTransport;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.text.pem.Pem;
 import io.netty.bootstrap.Bootstrap;
@@ -12,7 +13,6 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.handler.codec.http2.DefaultHttp2DataFrame;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersFrame;
@@ -130,7 +130,7 @@ final class ApiConnection implements AutoCloseable {
         var dialled =
                 new Bootstrap()
                         .group(loops)
-                        .channel(EpollSocketChannel.class)
+                        .channel(NettyTransport.clientChannel(loops))
                         .option(ChannelOption.TCP_NODELAY, true)
                         .handler(pipeline)
                         .connect("127.0.0.1", port)

@@ -5,11 +5,11 @@ import static io.jarnetes.bench.apiserver.ApiObjects.PROTOBUF;
 import static io.jarnetes.bench.apiserver.ApiObjects.TABLE;
 import static io.jarnetes.bench.apiserver.ApiObjects.bytes;
 
+import io.jarnetes.base.NettyTransport;
 import io.jarnetes.bench.measure.Contender;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.epoll.EpollIoHandler;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * requests of kubectl and of Go's clients, often enough for the cache to get their profiles, and
  * stops it.
  *
- * <p>{@code hack/lib/train} calls it with {@code WORK PKI ETCD-URL COMMAND...}. The member of etcd
- * uses the certificates in PKI.
+ * <p>The launcher's {@code Recipes} calls it with {@code WORK PKI ETCD-URL COMMAND...}. The member
+ * of etcd uses the certificates in PKI.
  */
 final class ApiRehearsal {
     private static final String NAMESPACE = "rehearsal";
@@ -70,8 +70,8 @@ final class ApiRehearsal {
                         "--etcd-keyfile=" + pki.resolve("apiserver-etcd-client.key"),
                         "--encryption-provider-config=" + pki.resolve("encryption-config.yaml"));
         Contender contender = new Contender("Jarnetes", List.of(args).subList(3, args.length));
-        var loops = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
-        // The start has no limit here: hack/lib/train waits for as long as there is progress.
+        var loops = new MultiThreadIoEventLoopGroup(1, NettyTransport.ioHandlers());
+        // The start has no limit here: the training waits for as long as there is progress.
         try (ApiProcess server =
                 ApiProcess.start(
                         contender, Path.of(args[0]), pki, etcd, loops, Integer.MAX_VALUE)) {
