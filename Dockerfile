@@ -36,9 +36,9 @@ COPY --from=sources /src /src
 WORKDIR /src
 RUN mkdir -p ~/.m2 && bash hack/lib/image/maven-settings /settings > ~/.m2/settings.xml \
  && bash -euo pipefail -c 'top=/src; . hack/lib/java; . hack/lib/build; need_java; build_jar'
-# With a start-up cache for each program, caches would be most of the image.
+# etcd and kube-apiserver use the start-up cache of `up`. With their own, caches would be most of the image.
 RUN bash -euo pipefail -c \
-      'top=/src; . hack/lib/java; . hack/lib/build; . hack/lib/bundle; need_java; bundle /opt/jarnetes up'
+      'top=/src; . hack/lib/java; . hack/lib/build; . hack/lib/bundle; need_java; bundle /opt/jarnetes up etcdctl version'
 
 FROM ${JARNETES_BASE} AS built
 # The package ca-certificates picks these up.

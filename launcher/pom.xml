@@ -73,14 +73,6 @@
         <directory>../compose/worker</directory>
         <targetPath>io/jarnetes/launcher/worker-image</targetPath>
       </resource>
-      <!-- `jarnetes launchers` takes the JVM's flags from this copy. -->
-      <resource>
-        <directory>../hack/lib</directory>
-        <includes>
-          <include>flags</include>
-        </includes>
-        <targetPath>io/jarnetes/launcher/install</targetPath>
-      </resource>
     </resources>
     <plugins>
       <plugin>

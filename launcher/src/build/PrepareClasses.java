@@ -32,7 +32,7 @@ import java.util.zip.ZipFile;
  * that implements javax.inject.Provider. What the classes do stays the same.
  *
  * <p>The jar ends with a digest of its contents, as the comment of the zip file. By that the
- * launchers know which start-up caches belong to it (see {@code hack/lib/flags}).
+ * launchers know which start-up caches belong to it (see {@code Caches}).
  *
  * <p>The jar also gets the commit of the checkout TOP, for {@code jarnetes version}.
  *

@@ -9,7 +9,7 @@ import io.jarnetes.inspect.InspectException;
 import io.jarnetes.launcher.cli.CommandLine;
 import io.jarnetes.launcher.cli.Help;
 import io.jarnetes.launcher.install.Installation;
-import io.jarnetes.launcher.install.Training;
+import io.jarnetes.launcher.install.TrainingProcess;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.TextEncoding;
 import io.jarnetes.launcher.text.UserException;
@@ -52,11 +52,7 @@ public final class Launcher {
         prepareProcess();
         Map<String, String> env = System.getenv();
         if (Boolean.getBoolean(Installation.PROPERTY)) {
-            Installation installation = Installation.current();
-            env = installation.named(env);
-            if (CommandLine.of(words).startsServer()) {
-                Training.startIfNeeded(installation);
-            }
+            env = Installation.current().named(env);
         }
         int status = run(words, env, stop);
         System.out.flush();
@@ -116,6 +112,11 @@ public final class Launcher {
             }
             Program program = line.find();
             speaker = line.program();
+            boolean installed = Boolean.getBoolean(Installation.PROPERTY);
+            boolean inCheckout = System.getProperty(TrainingProcess.LOAD_GENERATORS) != null;
+            if ((installed || inCheckout) && line.startsServer()) {
+                TrainingProcess.startFor(line.program(), installed);
+            }
             return program.run(new Invocation(line.args(), named, System.out, System.err, stop));
         } catch (UserException | InspectException | PkiException | TlsException e) {
             System.err.println(speaker + ": " + command.in(String.valueOf(e.getMessage())));

@@ -29,9 +29,7 @@ import io.jarnetes.os.Platform;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
@@ -270,7 +268,6 @@ public final class UpCommand extends OwnCommand {
                 }
                 out.flush();
                 notifyServiceManager(invocation);
-                notifyTraining(invocation);
                 if (owner != null) {
                     owner.serve(cluster);
                 }
@@ -308,19 +305,6 @@ public final class UpCommand extends OwnCommand {
             ServiceManager.ready(invocation.env());
         } catch (IOException e) {
             invocation.err().println("up: the service manager wasn't notified: " + e.getMessage());
-        }
-    }
-
-    /** Writes a line to the pipe at which {@code hack/lib/train-later} waits, if there is one. */
-    private static void notifyTraining(Invocation invocation) {
-        String pipe = invocation.env().get("JARNETES_READY_FILE");
-        if (pipe == null) {
-            return;
-        }
-        try {
-            Files.writeString(Path.of(pipe), "\n", StandardOpenOption.WRITE);
-        } catch (IOException e) {
-            // Nobody waits any more. The next start tries again, and this one needs no cache.
         }
     }
 

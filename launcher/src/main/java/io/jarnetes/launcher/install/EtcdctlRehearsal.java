@@ -45,7 +45,7 @@ final class EtcdctlRehearsal {
         // Only upstream's members compress their headers, so this class isn't loaded otherwise.
         Class.forName("io.jarnetes.etcd.ctl.rpc.Huffman");
         // Also trains the launcher's part of a start, which ends the process.
-        Launcher.main(new String[] {"etcdctl", "version"});
+        Launcher.exitAfter(List.of("etcdctl", "version"));
     }
 
     /**

@@ -2,12 +2,21 @@ package io.jarnetes.launcher.install;
 
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.os.Folders;
 import io.jarnetes.os.Platform;
+import io.jarnetes.os.UserShell;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -21,9 +30,59 @@ public record Installation(Path home) {
     /** The system property by which a launcher says that it has started this process. */
     public static final String PROPERTY = "jarnetes.installed";
 
-    public static final String LIB = "jarnetes-lib";
-    static final String JAR = "jarnetes.jar";
-    static final String CACHE = "jarnetes.aot";
+    static final String LIB = "jarnetes-lib";
+
+    private static final int DIGEST_BYTES = 8;
+    private static final int MARK_WITHIN_BYTES = 100;
+
+    /** Copies a jar into a folder, writes launchers for this Java, and says so. */
+    public static Installation create(Path jar, Path dir, UserShell shell, PrintStream out)
+            throws IOException, NoSuchAlgorithmException {
+        for (String program : Scripts.PROGRAMS) {
+            refuseForeign(Scripts.file(dir, program, shell));
+        }
+        byte[] bytes = Files.readAllBytes(jar);
+        byte[] digest = MessageDigest.getInstance("SHA-256").digest(bytes);
+        Path home = dir.resolve(LIB, HexFormat.of().formatHex(digest, 0, DIGEST_BYTES));
+        Files.createDirectories(home);
+        Installation installation = new Installation(home);
+        Scripts.replace(installation.jar(), bytes, false);
+        new Scripts(Path.of(System.getProperty("java.home")), out).write(installation, shell);
+        installation.removeOtherVersions();
+        return installation;
+    }
+
+    /** The file might be upstream's own program. */
+    private static void refuseForeign(Path file) throws IOException {
+        if (!Files.exists(file)) {
+            return;
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            String head = new String(in.readNBytes(MARK_WITHIN_BYTES), StandardCharsets.ISO_8859_1);
+            if (!head.contains(Scripts.MARK)) {
+                throw new UserException(
+                        file
+                                + " exists, and this command didn't write it: remove it, or choose another folder");
+            }
+        }
+    }
+
+    private void removeOtherVersions() throws IOException {
+        try (Stream<Path> homes = Files.list(folder().resolve(LIB))) {
+            for (Path each : homes.toList()) {
+                Installation other = new Installation(each);
+                try {
+                    if (!other.equals(this) && Files.exists(other.jar())) {
+                        // If the jar is in use, everything stays.
+                        Files.delete(other.jar());
+                        Folders.delete(each);
+                    }
+                } catch (IOException e) {
+                    // Windows keeps files that are in use. The next installation tries again.
+                }
+            }
+        }
+    }
 
     /** The installation whose jar this process runs. */
     public static Installation current() {
@@ -31,22 +90,17 @@ public record Installation(Path home) {
         return new Installation(jar.resolve("..").normalize());
     }
 
-    public Path folder() {
+    Path folder() {
         return home.resolve("../..").normalize();
     }
 
-    public Path jar() {
-        return home.resolve(JAR);
-    }
-
-    public Path cache() {
-        return home.resolve(CACHE);
+    Path jar() {
+        return home.resolve("jarnetes.jar");
     }
 
     /** The environment, with the name by which the user can call {@code jarnetes}. */
     public Map<String, String> named(Map<String, String> env) {
-        String extension = Scripts.extension(Platform.current().scriptShell());
-        Path launcher = folder().resolve("jarnetes" + extension);
+        Path launcher = Scripts.file(folder(), "jarnetes", Platform.current().scriptShell());
         Map<String, String> named = new HashMap<>(env);
         named.put(
                 CommandName.VARIABLE,

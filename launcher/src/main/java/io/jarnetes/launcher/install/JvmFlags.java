@@ -3,44 +3,100 @@ package io.jarnetes.launcher.install;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
+import java.util.function.BiConsumer;
 
-/** The arrays of {@code hack/lib/flags}, which has the JVM's flags for all launchers. */
+/** The lists in {@code jvm-flags.txt}, which explains them. */
 final class JvmFlags {
 
-    private static final Pattern ARRAY = Pattern.compile("(?m)^(\\w+)=\\(([^)]*)\\)");
-    private static final Pattern WORD = Pattern.compile("\"\\$\\{(\\w+)\\[@]}\"|'([^']*)'|\\S+");
+    /** The variables from which every JVM takes further options. */
+    static final List<String> OPTION_VARIABLES =
+            List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
-    private final Map<String, List<String>> arrays = new HashMap<>();
+    /**
+     * Chooses the list of flags for a command.
+     *
+     * @param command a command, or with {@code isPrefix} its beginning
+     */
+    record Rule(String command, boolean isPrefix, String list) {
+        private static Rule parse(String text) {
+            String[] sides = text.split("=", 2);
+            return new Rule(sides[0].replace("*", ""), sides[0].endsWith("*"), sides[1]);
+        }
+
+        private boolean matches(String word) {
+            return isPrefix ? word.startsWith(command) : word.equals(command);
+        }
+    }
+
+    private final Map<String, List<String>> lists = new LinkedHashMap<>();
 
     JvmFlags() throws IOException {
-        try (InputStream in = Objects.requireNonNull(JvmFlags.class.getResourceAsStream("flags"))) {
-            String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            ARRAY.matcher(text)
-                    .results()
-                    .forEach(array -> arrays.put(array.group(1), words(array.group(2))));
-        }
-    }
-
-    private List<String> words(String text) {
-        List<String> words = new ArrayList<>();
-        for (MatchResult word : WORD.matcher(text).results().toList()) {
-            if (word.group(1) != null) {
-                words.addAll(get(word.group(1)));
-            } else {
-                words.add(Objects.requireNonNullElse(word.group(2), word.group()));
+        for (String line : resource("jvm-flags.txt")) {
+            List<String> words = List.of(line.split(" +"));
+            List<String> list = lists.computeIfAbsent(words.getFirst(), _ -> new ArrayList<>());
+            for (String word : words.subList(1, words.size())) {
+                list.addAll(word.startsWith("@") ? get(word.substring(1)) : List.of(word));
             }
         }
-        return List.copyOf(words);
     }
 
-    List<String> get(String array) {
-        return Objects.requireNonNull(arrays.get(array), array);
+    /** The lines of a file of this package, without comments and empty lines. */
+    static List<String> resource(String name) throws IOException {
+        try (InputStream in = Objects.requireNonNull(JvmFlags.class.getResourceAsStream(name))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank() && !line.strip().startsWith("#"))
+                    .toList();
+        }
+    }
+
+    List<String> get(String list) {
+        return List.copyOf(Objects.requireNonNull(lists.get(list), list));
+    }
+
+    String line(String list) {
+        return String.join(" ", get(list));
+    }
+
+    void forEach(BiConsumer<String, String> nameAndLine) {
+        lists.keySet().forEach(name -> nameAndLine.accept(name, line(name)));
+    }
+
+    /** The first rule that matches counts. */
+    List<Rule> rules() {
+        return get("commands").stream().map(Rule::parse).toList();
+    }
+
+    String listFor(String command) {
+        return rules().stream()
+                .filter(rule -> rule.matches(command))
+                .findFirst()
+                .orElseThrow()
+                .list();
+    }
+
+    /** Whether the flags were measured on this kind of JVM. {@code launch.sh} decides the same. */
+    boolean fit(Path javaHome) {
+        try {
+            String release =
+                    Files.readString(javaHome.resolve("release"), StandardCharsets.ISO_8859_1);
+            return release.matches("(?sm).*^JAVA_VERSION=\"" + line("version") + "\\D.*")
+                    && get("foreign").stream().noneMatch(release::contains);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Tells the user of any other JVM what they are missing. */
+    String untunedNote() {
+        return "this Java gets no tuning flags or start-up caches; the programs start faster with OpenJDK "
+                + line("version");
     }
 }

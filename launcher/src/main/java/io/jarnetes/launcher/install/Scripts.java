@@ -1,136 +1,209 @@
 package io.jarnetes.launcher.install;
 
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.os.Platform;
 import io.jarnetes.os.UserShell;
 import io.jarnetes.text.Shell;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
-/** The text of the launchers, for sh or for cmd. */
-public final class Scripts {
+/** Writes all launchers: those of an installation, of a checkout and of a package. */
+final class Scripts {
 
-    public static final String MARK = "Written by `jarnetes launchers`.";
+    static final String MARK = "Written by `jarnetes launchers`.";
 
-    /** A command and its array of flags; the last one that matches counts. */
-    private record Choice(String command, String array) {}
-
-    private static final List<Choice> CHOICES =
+    /** Our own name, and those of the programs of upstream that the jar replaces. */
+    static final List<String> PROGRAMS =
             List.of(
-                    new Choice("*", "cli_flags"),
-                    new Choice("-*", "server_flags"),
-                    new Choice("up", "server_flags"),
-                    new Choice("node", "server_flags"),
-                    new Choice("open", "server_flags"),
-                    new Choice("kube-*", "server_flags"),
-                    new Choice("kube-apiserver", "apiserver_flags"),
-                    new Choice("etcd", "etcd_flags"),
-                    new Choice("etcdctl", "etcdctl_flags"));
+                    "jarnetes",
+                    "etcd",
+                    "etcdctl",
+                    "etcdutl",
+                    "kube-apiserver",
+                    "kube-controller-manager",
+                    "kube-scheduler");
 
-    /** An older Java must get as far as the jar's own sentence about it. */
-    private static final String ALWAYS =
-            "-XX:+IgnoreUnrecognizedVMOptions -D" + Installation.PROPERTY + "=true";
+    private static final String INSTALLED = "-D" + Installation.PROPERTY + "=true";
 
-    private static final String SH =
+    /** A package can be moved, and linked to. The usual call needs no process to find it. */
+    private static final String PACKAGE =
             """
-            #!/bin/sh
-            # %s
-            lib=%s
-            jvm=%s
-            [ -x "$jvm" ] || jvm=${JAVA_HOME:+$JAVA_HOME/bin/}java
-            # The JVM decodes file names by the locale. Commands that etcdctl runs get the caller's.
-            case ${LC_ALL:-${LC_CTYPE:-${LANG-}}} in
-              *[Uu][Tt][Ff]*) ;;
-              *) { export JARNETES_CALLERS_LC_ALL="${LC_ALL+=$LC_ALL}" LC_ALL=C.UTF-8; } 2> /dev/null ;;
-            esac
-            set -- %s"$@"
-            case ${1-} in
-            %sesac
-            [ ! -f "$lib/jarnetes.aot" ] || set -- "-XX:AOTCache=$lib/jarnetes.aot" %s "$@"
-            exec "$jvm" %s "$@"
+            #!/bin/bash
+            home=${0%/*/*}
+            [ "${0#/}" != "$0" ] && [ ! -L "$0" ] && [ -f "$home/jarnetes.jar" ] ||
+              home=$(cd "$(dirname "$(readlink -f "$0")")/.." && pwd)
+            java_home=$home/java jar=$home/jarnetes.jar
             """;
 
-    /** java.exe can't open a jar whose path the code page lacks, so it gets the short name. */
+    /** Messages show commands as the user would type them. */
+    private static final String RUN_JARNETES =
+            """
+            called=$0
+            [ "$(command -v jarnetes)" != "$0" ] || called=jarnetes
+            [ $# -gt 0 ] || set -- --help
+            run_jar "$called" "$@"
+            """;
+
+    /**
+     * java.exe can't open a jar whose path the code page lacks, so it gets the short name. cmd
+     * can't search the user's options safely, so any of them switch the tuning off.
+     */
     private static final String CMD =
             """
             @echo off
-            rem %s
+            rem {mark}
             setlocal DisableDelayedExpansion
-            set "JARNETES_LIB=%%~sdp0%s"
-            %s\
-            if not exist "%%JARNETES_JVM%%" set "JARNETES_JVM=%%JAVA_HOME%%\\bin\\java.exe"
-            if not exist "%%JARNETES_JVM%%" set "JARNETES_JVM=java"
-            set "JARNETES_WORD=_%s"
-            %s\
-            set JARNETES_CACHE=
-            if exist "%%JARNETES_LIB%%\\jarnetes.aot" set JARNETES_CACHE="-XX:AOTCache=%%JARNETES_LIB%%\\jarnetes.aot" %s
-            "%%JARNETES_JVM%%" %s %%JARNETES_FLAGS%% %%JARNETES_CACHE%% -jar "%%JARNETES_LIB%%\\jarnetes.jar" %s%%*
+            set "JARNETES_LIB=%~sdp0{lib}"
+            {home}\
+            set JARNETES_VERSION=unknown
+            if exist "%JARNETES_JVM%\\release" for /f "usebackq tokens=1,2 delims==" %%A in ("%JARNETES_JVM%\\release") do if "%%A"=="JAVA_VERSION" set "JARNETES_VERSION=%%~B"
+            for %%V in ({variables}) do if defined %%V set JARNETES_VERSION=unknown
+            set "JARNETES_JVM=%JARNETES_JVM%\\bin\\java.exe"
+            if not exist "%JARNETES_JVM%" set JARNETES_VERSION=unknown
+            if not exist "%JARNETES_JVM%" set "JARNETES_JVM=%JAVA_HOME%\\bin\\java.exe"
+            if not exist "%JARNETES_JVM%" set "JARNETES_JVM=java"
+            set JARNETES_FLAGS=
+            if not "%JARNETES_VERSION:~0,2%"=="{version}" goto run
+            set "JARNETES_WORD=_{word}"
+            {rules}\
+            if not exist "%JARNETES_CACHE%" set "JARNETES_CACHE=%JARNETES_LIB%\\jarnetes.aot"
+            if exist "%JARNETES_CACHE%" set JARNETES_FLAGS=%JARNETES_FLAGS% "-XX:AOTCache=%JARNETES_CACHE%" {with_cache}
+            :run
+            "%JARNETES_JVM%" %JARNETES_FLAGS% {installed} -jar "%JARNETES_LIB%\\jarnetes.jar" {command}%*
             """;
 
     private final JvmFlags flags = new JvmFlags();
-    private final Installation installation;
     private final Path javaHome;
+    private final PrintStream out;
 
-    public Scripts(Installation installation, Path javaHome) throws IOException {
-        this.installation = installation;
+    Scripts(Path javaHome, PrintStream out) throws IOException {
         this.javaHome = javaHome;
+        this.out = out;
     }
 
-    public static String extension(UserShell shell) {
-        return shell == UserShell.CMD ? ".cmd" : "";
-    }
-
-    public List<String> programs() {
-        List<String> programs = new ArrayList<>(List.of("jarnetes"));
-        programs.addAll(flags.get("programs"));
-        return programs;
-    }
-
-    public String text(String program, UserShell shell) {
-        String command = program.equals("jarnetes") ? "" : program;
-        return shell == UserShell.CMD ? cmd(command) : sh(command);
-    }
-
-    private String sh(String command) {
-        StringBuilder cases = new StringBuilder();
-        for (Choice choice : CHOICES.reversed()) {
-            cases.append(
-                    "  %s) set -- %s -jar \"$lib/jarnetes.jar\" \"$@\" ;;\n"
-                            .formatted(choice.command(), Shell.line(flags.get(choice.array()))));
+    /** Takes {@code DIR} for a package, and {@code DIR TOP BASH JAVA_HOME} for a checkout. */
+    public static void main(String[] args) {
+        Path dir = Path.of(args[0]).toAbsolutePath().normalize();
+        try {
+            Scripts scripts = new Scripts(Path.of(System.getProperty("java.home")), System.out);
+            // A checkout's launchers read its files at each start, so that they follow its changes.
+            String head =
+                    args.length == 1
+                            ? PACKAGE + scripts.functions()
+                            : "#!%s\ntop=%s JAVA_HOME=%s\n. \"$top/hack/lib/flags\" || exit\n"
+                                    .formatted(
+                                            args[2], Shell.quoted(args[1]), Shell.quoted(args[3]));
+            scripts.write(dir, UserShell.SH, program -> sh(head, program));
+        } catch (IOException e) {
+            System.err.println("jarnetes: can't install in " + dir + ": " + Sentence.of(e));
+            System.exit(1);
         }
-        return SH.formatted(
-                MARK,
-                Shell.quoted(installation.home().toString()),
-                Shell.quoted(javaHome.resolve("bin/java").toString()),
-                command.isEmpty() ? "" : command + " ",
-                cases,
-                Shell.line(flags.get("cache_flags")),
-                ALWAYS);
     }
 
-    private String cmd(String command) {
-        StringBuilder cases = new StringBuilder();
-        for (Choice choice : CHOICES) {
-            String word = "_" + choice.command().replace("*", "");
-            String part = choice.command().endsWith("*") ? ":~0," + word.length() : "";
-            cases.append("if \"%JARNETES_WORD" + part + "%\"==\"" + word + "\" ")
-                    .append(
-                            "set \"JARNETES_FLAGS="
-                                    + String.join(" ", flags.get(choice.array()))
-                                    + "\"\n");
+    static Path file(Path dir, String program, UserShell shell) {
+        return dir.resolve(shell == UserShell.CMD ? program + ".cmd" : program);
+    }
+
+    void write(Installation installation, UserShell shell) throws IOException {
+        String head =
+                "#!/bin/sh\n# %s\njar=%s\njava_home=%s\njvm_property=%s\n%s"
+                        .formatted(
+                                MARK,
+                                Shell.quoted(installation.jar().toString()),
+                                Shell.quoted(javaHome.toString()),
+                                INSTALLED,
+                                functions());
+        write(
+                installation.folder(),
+                shell,
+                program -> shell == UserShell.CMD ? cmd(installation, program) : sh(head, program));
+    }
+
+    private void write(Path dir, UserShell shell, UnaryOperator<String> text) throws IOException {
+        Files.createDirectories(dir);
+        for (String program : PROGRAMS) {
+            replace(
+                    file(dir, program, shell),
+                    text.apply(program).getBytes(StandardCharsets.UTF_8),
+                    true);
         }
-        Map<String, String> java = Map.of("JARNETES_JVM", javaHome + "\\bin\\java.exe");
-        return CMD.formatted(
-                        MARK,
-                        Installation.LIB + "\\" + installation.home().getFileName(),
-                        new ShellSyntax(UserShell.CMD).exports(java),
-                        command.isEmpty() ? "%~1" : command,
-                        cases,
-                        String.join(" ", flags.get("cache_flags")),
-                        ALWAYS,
-                        command.isEmpty() ? "" : command + " ")
+        out.println("installed in " + dir + ": " + String.join(" ", PROGRAMS));
+        if (!flags.fit(javaHome)) {
+            out.println(flags.untunedNote());
+        }
+    }
+
+    /** The old file may be in use, so it is replaced instead of changed, and only if it differs. */
+    static void replace(Path file, byte[] bytes, boolean executable) throws IOException {
+        if (Files.isRegularFile(file)
+                && (!executable || Files.isExecutable(file))
+                && Files.size(file) == bytes.length
+                && Arrays.equals(Files.readAllBytes(file), bytes)) {
+            return;
+        }
+        Path part = Path.of(file + "." + ProcessHandle.current().pid() + ".part");
+        try {
+            Files.write(part, bytes);
+            if (executable
+                    && !(part.toFile().setExecutable(true, false)
+                            && part.toFile().setReadable(true, false))) {
+                throw new IOException(file + " can't be made executable");
+            }
+            Platform.current().rename(part, file);
+        } finally {
+            Files.deleteIfExists(part);
+        }
+    }
+
+    /** {@code launch.sh} with the lists that it needs. */
+    private String functions() throws IOException {
+        StringBuilder text = new StringBuilder();
+        flags.forEach((name, line) -> text.append("jvm_" + name + "=" + Shell.quoted(line) + "\n"));
+        return text + String.join("\n", JvmFlags.resource("launch.sh")) + "\n";
+    }
+
+    private static String sh(String head, String program) {
+        return head
+                + (program.equals("jarnetes")
+                        ? RUN_JARNETES
+                        : "run_jar %1$s %1$s \"$@\"\n".formatted(program));
+    }
+
+    private String cmd(Installation installation, String program) {
+        boolean named = !program.equals("jarnetes");
+        Map<String, String> home = Map.of("JARNETES_JVM", javaHome.toString());
+        return CMD.replace("{mark}", MARK)
+                .replace("{lib}", Installation.LIB + "\\" + installation.home().getFileName())
+                .replace("{variables}", String.join(" ", JvmFlags.OPTION_VARIABLES))
+                .replace("{version}", flags.fit(javaHome) ? flags.line("version") : "none")
+                .replace("{word}", named ? program : "%~1")
+                .replace("{rules}", cmdRules(new Caches(installation.jar())))
+                .replace("{with_cache}", flags.line("with_cache"))
+                .replace("{installed}", INSTALLED)
+                .replace("{command}", named ? program + " " : "")
+                .replace("{home}", new ShellSyntax(UserShell.CMD).exports(home))
                 .replaceAll("\r?\n", "\r\n");
+    }
+
+    private String cmdRules(Caches caches) {
+        StringBuilder lines = new StringBuilder();
+        for (JvmFlags.Rule rule : flags.rules().reversed()) {
+            String word = "_" + rule.command();
+            String part = rule.isPrefix() ? ":~0," + word.length() : "";
+            String set = "if \"%JARNETES_WORD" + part + "%\"==\"" + word + "\" set \"JARNETES_";
+            // cmd can't search the arguments for TLS either, so etcdctl always gets that cache.
+            Path cache = caches.file(rule.list().replace("etcdctl", "etcdctl-tls"));
+            lines.append(set + "FLAGS=" + flags.line(rule.list()) + "\"\n");
+            lines.append(set + "CACHE=%JARNETES_LIB%\\" + cache.getFileName() + "\"\n");
+        }
+        return lines.toString();
     }
 }

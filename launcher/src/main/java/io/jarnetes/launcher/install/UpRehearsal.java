@@ -11,8 +11,10 @@ import io.jarnetes.launcher.Launcher;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.reset.Snapshots;
+import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.pki.PkiDirectory;
+import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -27,13 +29,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sun.misc.Signal;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The training run for the start-up cache of {@code up} and the kube programs. It also runs {@code
- * open}, which uses this cache, and etcdctl, because the container image has room for only one
- * cache, which all programs use there. Its argument is a new data directory. With a second argument
- * it ends by itself when it is done, or earlier if its standard input ends.
+ * open}, which uses this cache, and etcdctl, for which this cache stands in. Its argument is a new
+ * data directory. It ends when it is done, or earlier if its standard input ends.
  */
 final class UpRehearsal {
 
@@ -41,6 +43,7 @@ final class UpRehearsal {
     private static final Pattern ENDPOINT = Pattern.compile("https://[0-9.:]+");
     private static final String NAME = "rehearsal";
     private static final int LEASES = 4;
+    private static final int HANDSHAKES = 5;
 
     /** With the start's own requests, enough to get the most used code of a request compiled. */
     private static final int RENEWALS = 200;
@@ -57,30 +60,9 @@ final class UpRehearsal {
 
     public static void main(String[] args) {
         Path dir = Path.of(args[0]).toAbsolutePath();
-        boolean endsByItself = args.length > 1;
-        Thread.ofPlatform()
-                .daemon()
-                .name("rehearsal")
-                .start(() -> {
-                    rehearse(dir);
-                    if (endsByItself) {
-                        Runtime.getRuntime().halt(0);
-                    }
-                });
-        if (endsByItself) {
-            Thread.ofPlatform().daemon().name("input").start(UpRehearsal::endWithInput);
-        }
+        Thread.ofPlatform().daemon().name(NAME).start(() -> rehearse(dir));
+        TrainingProcess.whenInputEnds(() -> Runtime.getRuntime().halt(1));
         Launcher.exitAfter(List.of("up", "--data-dir", args[0], "--ephemeral-ports"));
-    }
-
-    /** The system closes the input however its other end has died. */
-    private static void endWithInput() {
-        try {
-            System.in.transferTo(OutputStream.nullOutputStream());
-        } catch (IOException e) {
-            // A broken pipe says the same.
-        }
-        Runtime.getRuntime().halt(1);
     }
 
     private static void rehearse(Path dir) {
@@ -95,6 +77,9 @@ final class UpRehearsal {
                     firstTest(api, pki, endpoint.group());
                     heartbeats(api);
                 }
+                foreignClient(
+                        KubeConfig.load(pki.kubeconfig("admin")).server(),
+                        dir.resolve("pki/ca.crt"));
                 PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
                 String certificates = dir.resolve("pki/etcd").toString();
                 EtcdctlRehearsal.play(endpoint.group(), certificates, nowhere, nowhere);
@@ -102,11 +87,20 @@ final class UpRehearsal {
                 EtcdctlRehearsal.saveSnapshot(endpoint.group(), certificates, snapshot, nowhere);
                 OpenRehearsal.play(snapshot, dir);
             }
-            System.out.println("rehearsed");
+            Signal.raise(new Signal("TERM"));
         } catch (IOException | RuntimeException e) {
             System.err.println("rehearsal: " + Sentence.of(e));
             // Nobody should wait for a rehearsal that has failed, or for its cache.
             Runtime.getRuntime().halt(1);
+        }
+    }
+
+    /** For clients that aren't ours, such as kubectl, the API server uses another TLS engine. */
+    private static void foreignClient(String server, Path ca) throws IOException {
+        for (int i = 0; i < HANDSHAKES; i++) {
+            try (UrlClient client = new UrlClient(Pem.certificates(ca))) {
+                client.get(server + "/livez", "");
+            }
         }
     }
 
@@ -148,8 +142,8 @@ final class UpRehearsal {
     }
 
     /**
-     * Waits without a limit: {@code hack/lib/train} gives up on a run that has become idle. The
-     * pauses grow, so that a long wait doesn't look like work.
+     * Waits without a limit: {@link Jobs} gives up on a run that has become idle. The pauses grow,
+     * so that a long wait doesn't look like work.
      */
     private static void await(BooleanSupplier condition) {
         for (long pause = LOOK_NANOS; !condition.getAsBoolean(); pause += pause / 100) {

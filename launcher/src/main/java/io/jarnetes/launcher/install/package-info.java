@@ -1,10 +1,10 @@
 /**
- * {@code jarnetes launchers}, which installs the jar with a script for each program, on any system,
- * and the training of that installation's start-up cache.
+ * How the jar is started: the JVM's flags, the launchers, and the training of the start-up caches.
  *
- * <p>The scripts run a copy of the jar, in a folder that is named after its digest. So a cache
- * never meets another jar than its own, and the JVM itself refuses one from another Java. Every
- * file gets its name only when it is complete.
+ * <p>{@code jvm-flags.txt} has all flags, {@code Scripts} writes all launchers, and {@code
+ * Training} creates all caches. The rehearsals are the programs that it runs. They are in the jar
+ * because a cache only works with the class path of its training. Every file gets its name only
+ * when it is complete.
  */
 @NullMarked
 package io.jarnetes.launcher.install;

@@ -33,13 +33,9 @@ public final class Detached {
     private static final String ERROR = "up: ";
     private static final long LOOK_NANOS = 20_000_000;
 
-    /** The JVM has added the first three to its flags already; the last names a descriptor. */
+    /** The JVM has added these to its flags already. */
     private static final List<String> NOT_PASSED_ON =
-            List.of(
-                    "JAVA_TOOL_OPTIONS",
-                    "JDK_JAVA_OPTIONS",
-                    "_JAVA_OPTIONS",
-                    "JARNETES_READY_FILE");
+            List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     private final Path dir;
     private final Path log;

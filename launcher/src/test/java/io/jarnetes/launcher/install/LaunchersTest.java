@@ -3,95 +3,178 @@ package io.jarnetes.launcher.install;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.launcher.Commands;
-import io.jarnetes.launcher.cli.LaunchersCommand;
 import io.jarnetes.os.UserShell;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Tools;
 import io.jarnetes.text.Shell;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The launchers and their training, with scripts in the place of Java. */
+/** Which flags and caches the launchers give to the JVM. */
 @DisabledOnOs(OS.WINDOWS)
 class LaunchersTest {
 
-    private static final String WRITE_CACHE = "echo \"$@\" > cache";
+    private static final String JDK_25 = "IMPLEMENTOR=\"Debian\"\nJAVA_VERSION=\"25.0.3\"\n";
 
     @TempDir Path dir;
 
-    private final Tools tools = Tools.of(Map.of());
+    private final PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
+    private final Tools tools =
+            Tools.of(Map.of("JAVA_TOOL_OPTIONS", "", "JDK_JAVA_OPTIONS", "", "_JAVA_OPTIONS", ""));
+    private Path bin;
+    private Path jar;
+    private Path jdk;
 
-    private Path bin() {
-        return dir.resolve("Bob's $bin");
+    @BeforeEach
+    void installWithAFakeJava() throws Exception {
+        bin = dir.resolve("Bob's $bin");
+        jdk = dir.resolve("my jdk");
+        FakeJava.program(jdk, "printf '%s\\n' \"$@\"");
+        Files.writeString(jdk.resolve("release"), JDK_25);
+        jar = install("one", UserShell.SH);
     }
 
-    private Installation install(String contents, UserShell shell) throws Exception {
-        Path jar = Files.writeString(dir.resolve("j.jar"), contents);
-        Commands.run(new LaunchersCommand(jar.toString(), shell), bin().toString());
-        try (Stream<Path> homes = Files.list(bin().resolve(Installation.LIB))) {
-            List<Path> all = homes.toList();
-            assertThat(all).hasSize(1);
-            return new Installation(all.getFirst());
-        }
+    private Path install(String digest, UserShell shell) throws Exception {
+        Installation installation =
+                Installation.create(
+                        FakeJava.jar(dir.resolve("j.jar"), digest), bin, shell, nowhere);
+        new Scripts(jdk, nowhere).write(installation, shell);
+        return installation.jar();
     }
 
-    private String java(String script) throws IOException {
-        Path java = Files.createDirectories(dir.resolve("bin")).resolve("java");
-        Files.writeString(java, "#!/bin/sh\n" + script + "\n");
-        assertThat(java.toFile().setExecutable(true)).isTrue();
-        return java.toString();
+    /** The JVM's arguments, which must be the same from an installation and from a checkout. */
+    private List<String> arguments(String variables, String words) {
+        String installed =
+                tools.ok(variables + " " + Shell.quoted(bin + "/jarnetes") + " " + words)
+                        .replace("-Djarnetes.installed=true\n", "");
+        String checkout =
+                "set -eu; %s JARNETES_JAR=%s JAVA_HOME=%s; . %s; run_jar jarnetes %s"
+                        .formatted(
+                                variables,
+                                Shell.quoted(jar.toString()),
+                                Shell.quoted(jdk.toString()),
+                                Shell.quoted(Checkout.path("hack/lib/flags").toString()),
+                                words);
+        assertThat(tools.ok(checkout)).isEqualTo(installed);
+        return installed.lines().toList();
     }
 
-    /** The JVM's arguments, from a launcher whose own Java is gone. */
-    private List<String> arguments(Installation installation, String program, String words)
-            throws IOException {
-        java("printf '%s\\n' \"$@\"");
-        String text = new Scripts(installation, dir.resolve("gone")).text(program, UserShell.SH);
-        Path script = Files.writeString(dir.resolve("launcher"), text);
-        return tools.ok("JAVA_HOME=%s sh %s %s".formatted(dir, script, words)).lines().toList();
+    /** Creates a cache of the jar, and returns the flag that names it. */
+    private String cache(String name) throws IOException {
+        Caches caches = new Caches(jar);
+        caches.keep(name, Files.writeString(dir.resolve("trained"), "cache"), caches.mark());
+        return "-XX:AOTCache=" + caches.file(name);
     }
 
     @Test
-    void eachCommandGetsTheFlagsOfTheCheckoutsLaunchers() throws Exception {
-        Installation installation = install("one", UserShell.SH);
-        String checkout = "JARNETES_JAR=/none; . %s; flags_for %s; printf '%%s\\n' \"${flags[@]}\"";
+    void eachCommandGetsItsListOfFlags() throws IOException {
+        JvmFlags flags = new JvmFlags();
         for (String word :
-                "up --v=1 node etcd etcdctl pki kube-apiserver kube-scheduler".split(" ")) {
-            String flags = tools.ok(checkout.formatted(Checkout.path("hack/lib/flags"), word));
-            List<String> arguments = arguments(installation, "jarnetes", word);
-            assertThat(arguments.subList(2, arguments.indexOf("-jar")))
-                    .isEqualTo(flags.lines().toList());
+                List.of("up", "--v=1", "node", "etcd", "kube-apiserver", "kube-scheduler")) {
+            assertThat(arguments("", word))
+                    .containsSequence(flags.get(flags.listFor(word)))
+                    .contains("-XX:+ExitOnOutOfMemoryError");
         }
+        assertThat(arguments("", "etcdctl")).containsSequence(flags.get("etcdctl"));
+        assertThat(arguments("", "--help")).containsSequence(flags.get("cli"));
+        assertThat(flags.get("testing")).contains("-XX:+ExitOnOutOfMemoryError");
+        assertThat(flags.fit(jdk)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "JAVA_VERSION=\"26\"\n",
+                "JAVA_VERSION=\"250\"\n",
+                "JAVA_VERSION=\"17.0.25\"\n",
+                JDK_25 + "JVM_VARIANT=\"Openj9\"",
+                ""
+            })
+    void aJvmWithoutMeasurementsGetsOnlyStandardOptions(String release) throws IOException {
+        cache("up");
+        Files.writeString(jdk.resolve("release"), release);
+        assertThat(arguments("", "up")).containsExactly("-jar", jar.toString(), "up");
+        assertThat(new JvmFlags().fit(jdk)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "JAVA_TOOL_OPTIONS=-XX:+UseG1GC",
+                "JDK_JAVA_OPTIONS='-ea -Xshare:off'",
+                "_JAVA_OPTIONS=-Xmx48m"
+            })
+    void theUsersOptionsWinOverOurs(String variable) {
+        assertThat(arguments(variable, "up")).containsExactly("-jar", jar.toString(), "up");
+        assertThat(arguments("JAVA_TOOL_OPTIONS=-Xmx480m", "up")).contains("-XX:+UseSerialGC");
     }
 
     @Test
-    void aLauncherPassesItsWordsOnAndUsesTheCache() throws Exception {
-        Installation installation = install("one", UserShell.SH);
-        assertThat(bin().resolve("etcdctl")).isExecutable();
-        List<String> words = List.of("get", "a *", "", "$b");
-        assertThat(arguments(installation, "etcdctl", Shell.line(words)))
-                .endsWith("-jar", installation.jar().toString(), "etcdctl", "get", "a *", "", "$b")
-                .noneMatch(word -> word.startsWith("-XX:AOTCache"));
-        Files.writeString(installation.cache(), "cache");
-        assertThat(arguments(installation, "etcd", ""))
-                .contains("-XX:AOTCache=" + installation.cache(), "-XX:-AOTAdapterCaching");
+    void aLauncherWhoseJavaIsGoneTakesThatOfJavaHome() throws IOException {
+        jdk = Files.move(jdk, dir.resolve("other"));
+        assertThat(arguments("JAVA_HOME=" + Shell.quoted(jdk.toString()), "up"))
+                .contains("-XX:+UseSerialGC");
+    }
+
+    @Test
+    void wordsArriveAsTyped() {
+        String call = Shell.line(List.of(bin + "/etcdctl", "get", "a *", "", "$b"));
+        assertThat(tools.ok(call).lines()).endsWith("etcdctl", "get", "a *", "", "$b");
+    }
+
+    @Test
+    void theCacheOfUpStandsInForOneThatIsMissingOrOfAnotherJar() throws IOException {
+        assertThat(arguments("", "etcd")).noneMatch(word -> word.startsWith("-XX:AOTCache"));
+        String shared = cache("up");
+        assertThat(arguments("", "etcd")).contains(shared, "-XX:-AOTAdapterCaching");
+        Files.writeString(new Caches(jar).file("etcd"), "of another jar");
+        assertThat(arguments("", "etcd")).contains(shared);
+        String own = cache("etcd");
+        assertThat(arguments("", "etcd")).contains(own);
+        assertThat(arguments("LC_ALL=C", "etcd")).contains(own);
+    }
+
+    @Test
+    void etcdctlHasASecondCacheForTls() throws IOException {
+        String plain = cache("etcdctl");
+        String tls = cache("etcdctl-tls");
+        assertThat(
+                        arguments(
+                                "ETCDCTL_ENDPOINTS= ETCDCTL_CACERT= ETCDCTL_WRITE_OUT=",
+                                "etcdctl get a"))
+                .contains(plain);
+        assertThat(arguments("ETCDCTL_CACERT=ca.crt", "etcdctl get a")).contains(tls);
+    }
+
+    @Test
+    void aCacheIsUsedOnlyWithItsJarWhateverTheDates() throws IOException {
+        FileTime built = FileTime.fromMillis(1_000_000_089_000L);
+        Files.setLastModifiedTime(jar, built);
+        String cache = cache("up");
+        Files.setLastModifiedTime(jar, FileTime.fromMillis(2_000_000_000_000L));
+        assertThat(arguments("", "up")).contains(cache);
+        assertThat(Files.getLastModifiedTime(jar)).isEqualTo(built);
+        Files.setLastModifiedTime(FakeJava.jar(jar, "two"), built);
+        assertThat(arguments("", "up")).doesNotContain(cache);
     }
 
     @Test
     void windowsGetsBatchFiles() throws Exception {
         install("one", UserShell.CMD);
-        assertThat(bin().resolve("etcd.cmd"))
+        assertThat(bin.resolve("etcd.cmd"))
                 .content()
                 .contains("set \"JARNETES_WORD=_etcd\"\r\n", "-XX:-AOTAdapterCaching")
                 .endsWith("jarnetes.jar\" etcd %*\r\n")
@@ -100,54 +183,18 @@ class LaunchersTest {
 
     @Test
     void aNewJarNeverGetsTheOldCache() throws Exception {
-        Files.writeString(install("one", UserShell.SH).cache(), "cache");
-        assertThat(install("one", UserShell.SH).cache()).exists();
-        Installation next = install("two", UserShell.SH);
-        assertThat(next.jar()).hasContent("two");
-        assertThat(next.cache()).doesNotExist();
+        cache("up");
+        assertThat(new Caches(install("one", UserShell.SH)).isCurrent("up")).isTrue();
+        assertThat(new Caches(install("two", UserShell.SH)).file("up")).doesNotExist();
+        assertThat(jar.getParent()).doesNotExist();
     }
 
     @Test
     void otherProgramsAreNotOverwritten() throws IOException {
-        Path theirs = Files.writeString(Files.createDirectories(bin()).resolve("etcdctl"), "ELF");
-        assertThatThrownBy(() -> install("one", UserShell.SH))
+        Path theirs = Files.writeString(bin.resolve("etcdctl"), "ELF");
+        assertThatThrownBy(() -> install("two", UserShell.SH))
                 .hasMessageStartingWith(theirs + " exists");
         assertThat(theirs).hasContent("ELF");
-        assertThat(bin().resolve("jarnetes")).doesNotExist();
-    }
-
-    @Test
-    void aCacheIsTrainedOnceForEachJava() throws Exception {
-        Installation installation = install("one", UserShell.SH);
-        Path killed = Files.createDirectories(installation.home().resolve("training/1/data"));
-        Training training = new Training(installation, java(WRITE_CACHE));
-        training.run();
-        assertThat(installation.cache()).content().contains("-XX:-AOTAdapterCaching");
-        assertThat(killed).doesNotExist();
-        assertThat(training.isNeeded(Instant.now())).isFalse();
-        Path stamp = installation.home().resolve("trained-with");
-        String version = System.getProperty("java.vm.version");
-        Files.writeString(stamp, Files.readString(stamp).replace(version, "another"));
-        assertThat(training.isNeeded(Instant.now())).isTrue();
-    }
-
-    @Test
-    void aTrainingWhoseJarChangesKeepsNothing() throws Exception {
-        Installation installation = install("one", UserShell.SH);
-        new Training(installation, java(WRITE_CACHE + "; echo more >> ../../jarnetes.jar")).run();
-        assertThat(installation.cache()).doesNotExist();
-    }
-
-    @Test
-    void aFailedTrainingKeepsNothingAndPauses() throws Exception {
-        Installation installation = install("one", UserShell.SH);
-        Training training = new Training(installation, java(WRITE_CACHE + "; exit 1"));
-        training.run();
-        assertThat(installation.cache()).doesNotExist();
-        Instant failed =
-                Files.getLastModifiedTime(installation.home().resolve("training.failed"))
-                        .toInstant();
-        assertThat(training.isNeeded(failed.plusSeconds(60))).isFalse();
-        assertThat(training.isNeeded(failed.plus(Duration.ofHours(2)))).isTrue();
+        assertThat(jar).exists();
     }
 }

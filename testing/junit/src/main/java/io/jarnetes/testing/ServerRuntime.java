@@ -3,9 +3,14 @@ package io.jarnetes.testing;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 /**
  * The programs that run a control plane.
@@ -15,23 +20,8 @@ import java.util.List;
  */
 record ServerRuntime(Path java, Path jar) {
 
-    /**
-     * The collector must be the one with which the start-up cache was created, or the cache is
-     * refused. Most tests end before the optimising compiler pays off, and a young generation that
-     * holds all objects of the start avoids collections. The tests' JVM starts at the same time and
-     * leaves no processor idle, so code is compiled only once it has proved hot, instead of all
-     * that the cache's training compiled. That saves a tenth of the start.
-     */
-    private static final List<String> FLAGS =
-            List.of(
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
-                    "-XX:CompileThresholdScaling=3",
-                    "-XX:+UnlockDiagnosticVMOptions",
-                    "-XX:-AOTReplayTraining",
-                    "-Xms64m",
-                    "-XX:NewSize=40m",
-                    "-XX:SurvivorRatio=4");
+    /** The jar brings its own flags, because they must fit its start-up cache. */
+    private static final String FLAGS = "io/jarnetes/launcher/install/jvm-flags.txt";
 
     /** A cache ends with the date of its jar, and with this many of the jar's last bytes. */
     private static final int END_BYTES = 128;
@@ -43,24 +33,65 @@ record ServerRuntime(Path java, Path jar) {
     List<String> command() {
         List<String> words = new ArrayList<>();
         words.add(java.toString());
-        words.addAll(FLAGS);
-        Path cache =
-                jar.resolveSibling(
-                        String.valueOf(jar.getFileName()).replaceFirst("(\\.jar)?$", ".aot"));
-        if (prepare(cache)) {
-            words.add("-XX:AOTCache=" + cache);
-            // The cache has machine code for the processor that made it, and the JVM checks
-            // nothing.
-            words.addAll(List.of("-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching"));
-            // Suppresses the warning if another Java refuses the cache.
-            words.addAll(List.of("-Xlog:disable", "-Xlog:all=error,aot*=off:stderr"));
+        Map<String, List<String>> lists = readFlags();
+        if (isTuned(lists)) {
+            words.addAll(lists.getOrDefault("testing", List.of()));
+            Path cache = Path.of(jar.toString().replaceFirst("(\\.jar)?$", ".aot"));
+            if (prepare(cache)) {
+                words.add("-XX:AOTCache=" + cache);
+                words.addAll(lists.getOrDefault("with_cache", List.of()));
+            }
         }
         words.addAll(List.of("-jar", jar.toString()));
         return words;
     }
 
+    /** The lists of the jar's file of flags, which explains them. Older jars have none. */
+    private Map<String, List<String>> readFlags() {
+        String text;
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            ZipEntry entry = zip.getEntry(FLAGS);
+            text =
+                    entry == null
+                            ? ""
+                            : new String(
+                                    zip.getInputStream(entry).readAllBytes(),
+                                    StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            // The JVM will say what is wrong with the jar.
+            return Map.of();
+        }
+        // All comments end up in a list named "#".
+        Map<String, List<String>> lists = new HashMap<>();
+        for (String line : text.split("\n", -1)) {
+            List<String> words = List.of(line.strip().split(" ", -1));
+            List<String> list = lists.computeIfAbsent(words.get(0), name -> new ArrayList<>());
+            for (String word : words.subList(1, words.size())) {
+                if (word.startsWith("@")) {
+                    list.addAll(lists.getOrDefault(word.substring(1), List.of()));
+                } else if (!word.isEmpty()) {
+                    list.add(word);
+                }
+            }
+        }
+        return lists;
+    }
+
+    /** Whether the flags were measured on this kind of JVM. Any other one may refuse them. */
+    private boolean isTuned(Map<String, List<String>> lists) {
+        try {
+            String release = Files.readString(java.resolveSibling("../release").normalize());
+            return lists.getOrDefault("version", List.of()).stream()
+                            .anyMatch(version -> release.contains("JAVA_VERSION=\"" + version))
+                    && lists.getOrDefault("foreign", List.of()).stream()
+                            .noneMatch(release::contains);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /**
-     * Returns whether the cache belongs to the jar, by the mark that {@code hack/lib/flags}
+     * Returns whether the cache belongs to the jar, by the mark that the launcher's {@code Caches}
      * describes. Some JVMs would run the classes in the cache of any other jar. Others refuse a
      * cache if the jar's date has changed, so a copied jar gets its date back.
      */

@@ -145,24 +145,40 @@ class RuntimeFinderTest {
         assertThatThrownBy(this::find).hasMessageContaining("where there is no Java 25 or newer");
     }
 
+    /** A jar with the launcher's file of flags, which ends with this digest. */
+    private ServerRuntime runtimeWithFlags(String javaVersion, String digest) throws IOException {
+        String flags = "io/jarnetes/launcher/install/jvm-flags.txt";
+        Path jar = root.resolve("jarnetes.jar");
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+            zip.putNextEntry(new ZipEntry(flags));
+            Files.copy(Path.of("../../launcher/src/main/resources", flags), zip);
+            zip.setComment(digest);
+        }
+        Files.writeString(root.resolve("release"), "JAVA_VERSION=\"" + javaVersion + "\"\n");
+        return new ServerRuntime(root.resolve("bin/java"), jar);
+    }
+
+    @Test
+    void aJvmWithoutMeasurementsGetsOnlyStandardOptions() throws IOException {
+        assertThat(runtimeWithFlags("25.0.3", "").command())
+                .contains("-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError");
+        ServerRuntime newer = runtimeWithFlags("27", "");
+        assertThat(newer.command())
+                .containsExactly(newer.java().toString(), "-jar", newer.jar().toString());
+    }
+
     @Test
     void aStartUpCacheIsUsedOnlyWithItsJarWhateverTheDates() throws IOException {
-        String contents = "x".repeat(120) + "sha256:";
-        Path jar = Files.writeString(root.resolve("jarnetes.jar"), contents + "1");
-        ServerRuntime runtime = new ServerRuntime(Path.of("java"), jar);
-        assertThat(runtime.command())
-                .startsWith("java", "-XX:+UseSerialGC")
-                .endsWith("-jar", jar.toString())
-                .noneMatch(word -> word.startsWith("-XX:AOTCache="));
+        String end = "x".repeat(120) + "sha256:";
+        ServerRuntime runtime = runtimeWithFlags("25", end + "1");
+        assertThat(runtime.command()).noneMatch(word -> word.startsWith("-XX:AOTCache="));
         Path cache =
-                Files.writeString(
-                        root.resolve("jarnetes.aot"), "date=000000000030" + contents + "1");
+                Files.writeString(root.resolve("jarnetes.aot"), "date=000000000030" + end + "1");
         Files.setLastModifiedTime(cache, FileTime.fromMillis(20_000));
         assertThat(runtime.command()).contains("-XX:AOTCache=" + cache, "-XX:-AOTAdapterCaching");
-        assertThat(Files.getLastModifiedTime(jar)).isEqualTo(FileTime.fromMillis(30_000));
-        Files.writeString(jar, contents + "2");
-        Files.setLastModifiedTime(jar, FileTime.fromMillis(10_000));
-        assertThat(runtime.command()).doesNotContain("-XX:AOTCache=" + cache);
+        assertThat(Files.getLastModifiedTime(runtime.jar())).isEqualTo(FileTime.fromMillis(30_000));
+        assertThat(runtimeWithFlags("25", end + "2").command())
+                .doesNotContain("-XX:AOTCache=" + cache);
     }
 
     /** The parts of the jar io.jarnetes:runtime that matter here. */

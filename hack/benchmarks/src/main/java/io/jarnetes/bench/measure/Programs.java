@@ -73,7 +73,10 @@ public record Programs(
     /** Java with the flags and the start-up cache of one of our programs. */
     public List<String> javaFor(String program) throws IOException, InterruptedException {
         String script =
-                "top=$0; . \"$top/hack/lib/flags\"; flags_for $1; printf '%s\\n' \"${flags[@]}\"";
+                """
+                top=$0; . "$top/hack/lib/flags"; flags_for $1
+                printf '%s\\n' $jvm_flags ${jvm_cache:+"-XX:AOTCache=$jvm_cache"}
+                """;
         String flags = Processes.output(List.of("bash", "-c", script, top.toString(), program));
         return Stream.concat(Stream.of(JAVA), flags.lines()).toList();
     }

@@ -3,7 +3,6 @@ package io.jarnetes.tests.packages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.jarnetes.tests.support.Bundle;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Tools;
 import java.io.IOException;
@@ -12,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,15 +23,7 @@ class HackTest {
 
     @TempDir Path dir;
 
-    private final Tools tools = Tools.ofEnv("export JARNETES_TEST=1");
-
-    /** For commands that would train caches, which the bundle's jar has already. */
-    private final Tools trained =
-            Tools.of(
-                            Bundle.find()
-                                    .map(bundle -> Map.of("JARNETES_JAR", bundle.jar().toString()))
-                                    .orElse(Map.of()))
-                    .patient();
+    private final Tools tools = Tools.ofEnv("export JARNETES_TRAINING=off").patient();
 
     @Test
     void aSecondCallBuildsNothing() {
@@ -77,7 +67,7 @@ class HackTest {
     @Test
     void theLaunchersReplaceUpstreamsPrograms() throws IOException {
         Path bin = dir.resolve("bin");
-        trained.ok(HACK + "/install " + bin);
+        tools.ok(HACK + "/install " + bin);
         try (var files = Files.list(bin)) {
             assertThat(files.map(file -> String.valueOf(file.getFileName())))
                     .contains(
@@ -113,7 +103,7 @@ class HackTest {
 
     @Test
     void messagesNameTheLauncher() {
-        assertThat(trained.run(HACK + "/run --nodes x").output())
+        assertThat(tools.run(HACK + "/run --nodes x").output())
                 .isEqualTo("up: --nodes x: must be a whole number, 0 or more\n");
         assertThat(tools.run("cd " + HACK + " && ./run frobnicate").output())
                 .isEqualTo("./run: unknown command \"frobnicate\"; `./run --help` lists them\n");
@@ -189,18 +179,5 @@ class HackTest {
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.output())
                 .contains("module 2 of 18: base\n[ERROR] A.java\njarnetes: the build has failed");
-    }
-
-    /**
-     * Any thread may run out of memory, even one that all others wait for, so the whole process
-     * must end. The message goes to the log.
-     */
-    @Test
-    void aProgramThatRunsOutOfMemoryEnds() {
-        for (String word : List.of("up", "etcd", "kube-apiserver")) {
-            String flags = "top=%s/..; . %s/lib/build; flags_for %s; printf '%%s ' ${flags[@]}";
-            assertThat(tools.ok(flags.formatted(HACK, HACK, word)))
-                    .contains("-XX:+ExitOnOutOfMemoryError", "-XX:+DisplayVMOutputToStderr");
-        }
     }
 }
