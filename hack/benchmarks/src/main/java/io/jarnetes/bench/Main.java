@@ -1,5 +1,6 @@
 package io.jarnetes.bench;
 
+import io.jarnetes.base.NettyTransport;
 import io.jarnetes.bench.apiserver.ApiserverBench;
 import io.jarnetes.bench.apiserver.BackupBench;
 import io.jarnetes.bench.apiserver.FirstCreations;
@@ -24,7 +25,6 @@ import io.jarnetes.bench.report.Section;
 import io.jarnetes.bench.report.Target;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,7 +74,7 @@ final class Main {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(work)));
         EventLoopGroup loops =
                 new MultiThreadIoEventLoopGroup(
-                        LOOPS, new DefaultThreadFactory("load", true), EpollIoHandler.newFactory());
+                        LOOPS, new DefaultThreadFactory("load", true), NettyTransport.ioHandlers());
         for (String area : options.areas()) {
             Run run =
                     new Run(
@@ -146,6 +146,7 @@ final class Main {
             case "streams" -> StreamsBench.run(run);
             case "testing" -> new JavaTestsBench(run).run();
             case "etcdctl" -> EtcdctlBench.run(run);
+            case "launchers" -> LaunchersBench.run(run);
             case "apiserver" -> new ApiserverBench(run).run();
             case "first-seconds" -> {
                 FirstCreations.run(run);

@@ -37,6 +37,7 @@ public final class Page {
             | Renewals of etcd leases over a network | {network.etcd.renew.rate} |
             | Time for one call of etcdctl | {etcdctl.get} |
 
+            These figures come from full runs. \
             The tables below mark each figure in which Jarnetes is behind with `worse` (%d in all), \
             and each that misses our own limit with `MISSED` (%d).%s
 
@@ -114,8 +115,7 @@ public final class Page {
                         incomplete(),
                         numbered(runs));
         StringBuilder page =
-                new StringBuilder(
-                        FIGURE.matcher(top).replaceAll(name -> summary(rows, name.group(1))));
+                new StringBuilder(FIGURE.matcher(top).replaceAll(name -> summary(name.group(1))));
         for (Section section : Section.values()) {
             page.append(heading(section)).append(text(section, runs)).append('\n');
         }
@@ -131,12 +131,15 @@ public final class Page {
         return ("`" + section.command() + "`, run " + run + ".\n\n" + measured.body).strip();
     }
 
-    private static String summary(List<Row> rows, String name) {
-        return rows.stream()
+    /** The few rounds of a short run vary too much for a headline. */
+    private String summary(String name) {
+        return sections.values().stream()
+                .filter(each -> !each.conditions.matches(".*`--(short|smoke)`.*"))
+                .flatMap(each -> Row.in(each.body))
                 .filter(row -> row.name().equals(name))
                 .map(Row::medians)
                 .findFirst()
-                .orElse("not measured | not measured");
+                .orElse("no full run | no full run");
     }
 
     private static long count(List<Row> rows, String verdict) {

@@ -15,6 +15,8 @@ public enum Section {
     LARGE_BACKUP("backup", "large", "Opening a backup of 1 GB"),
     TESTING("testing", "", "Java tests"),
     ETCDCTL("etcdctl", "", "etcdctl"),
+    FROM_CLONE("launchers", "run", "Starting with hack/run"),
+    FROM_IMAGE("launchers", "image", "Starting from the image"),
     REQUESTS("apiserver", "requests", "API server: requests"),
     LISTS("apiserver", "lists", "API server: lists"),
     WATCHES("apiserver", "watches", "API server: watches"),

@@ -43,7 +43,15 @@ class ReportTest {
                 .hasSize(10)
                 .contains(
                         "| Time for one call of etcdctl | 300 ms | 100 ms |",
-                        "| Memory of one etcd member | not measured | not measured |");
+                        "| Memory of one etcd member | no full run | no full run |");
+    }
+
+    @Test
+    void aShortRunStaysOutOfTheSummary() throws IOException {
+        run("a laptop. This was a run with `--short`.", Section.ETCDCTL, "etcdctl.get", 300);
+        assertThat(file)
+                .content()
+                .contains("of etcdctl | no full run |", "| `etcdctl.get` | ms | 300 |");
     }
 
     @Test
