@@ -172,7 +172,7 @@ class HackTest {
                 """
                 top=%s; . %s/lib/build
                 need_maven() { :; }
-                maven() { printf '%%s\\n' '[INFO] Building base 1 [2/18]' '[INFO] x' '[ERROR] A.java'; false; }
+                maven() { printf '%%s\\n' '[INFO] Building '{'top 1 [5/22]','base 1 [6/22]'} '[INFO] x' '[ERROR] A.java'; false; }
                 build_jar\
                 """;
         Tools.Result result = tools.run(build.formatted(dir, HACK));
