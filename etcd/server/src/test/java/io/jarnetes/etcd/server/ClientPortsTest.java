@@ -91,6 +91,7 @@ class ClientPortsTest {
 
     @Test
     void ourClientTakesTheEndpointsOfGosClient() throws Exception {
+        RunningProgram.assumeUnixSockets();
         RunningProgram.Place place = RunningProgram.Place.free(dir);
         String socket = dir.resolve("s").toUri().getPath();
         List<String> flags =

@@ -243,6 +243,7 @@ class ProgramOptionsTest {
 
     @Test
     void clientsCanUseAUnixSocket() throws Exception {
+        RunningProgram.assumeUnixSockets();
         Place place = Place.free(dir);
         Path path = dir.resolve("etcd.sock");
         List<String> flags =

@@ -9,16 +9,19 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.net.StandardProtocolFamily;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Assumptions;
 
 /** Runs the program {@code etcd} on a thread, with flags, variables and files like a user would. */
 public final class RunningProgram implements AutoCloseable {
@@ -77,6 +80,15 @@ public final class RunningProgram implements AutoCloseable {
                                     "--initial-cluster=a=" + peer));
             flags.addAll(List.of(more));
             return flags;
+        }
+    }
+
+    /** Skips the test under Wine, which unlike Windows has no Unix domain sockets. */
+    static void assumeUnixSockets() throws IOException {
+        try {
+            SocketChannel.open(StandardProtocolFamily.UNIX).close();
+        } catch (UnsupportedOperationException e) {
+            Assumptions.abort("this system has no Unix domain sockets");
         }
     }
 

@@ -18,6 +18,7 @@ class UnixSocketClusterTest {
     @ParameterizedTest
     @ValueSource(strings = {"unix", "unixs"})
     void twoMembersFormACluster(String scheme) throws IOException {
+        RunningProgram.assumeUnixSockets();
         var ca = TestPki.authority("ca");
         TestPki.bundle(dir.resolve("ca"), ca);
         TestPki.identity(ca, dir.resolve("cert"), dir.resolve("key"), "localhost");
