@@ -243,6 +243,8 @@
       "-Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/tests/logging.properties"
       "@${maven.multiModuleProjectDirectory}/tests/jvm.options"
     </test.jvm>
+    <!-- The user's own options could clash with those of the tests' JVMs, and show up in their output. -->
+    <test.withoutVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</test.withoutVariables>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
     <archunit.version>1.5.0</archunit.version>
@@ -664,6 +666,7 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>@{argLine} ${test.jvm}</argLine>
+            <excludedEnvironmentVariables>${test.withoutVariables}</excludedEnvironmentVariables>
             <forkCount>${test.forks}</forkCount>
             <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
             <includes>
@@ -676,6 +679,7 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>@{argLine} ${test.jvm}</argLine>
+            <excludedEnvironmentVariables>${test.withoutVariables}</excludedEnvironmentVariables>
             <forkCount>${test.forks}</forkCount>
             <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
             <includes>

@@ -42,10 +42,10 @@ final class LaunchersBench {
             done
             """;
 
-    /** The cache of `up` is the last one. */
+    /** The cache of our own commands is the last one. */
     private static final String AWAIT_TRAINING =
             """
-            until [ -f ../jarnetes.aot ]; do
+            until [ -f ../jarnetes-cli.aot ]; do
               [ ! -f ../jarnetes-training.failed ] || { cat ../jarnetes-training.log; exit 1; }
               sleep 1
             done

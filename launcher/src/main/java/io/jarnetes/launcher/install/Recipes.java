@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 /** What each start-up cache is trained on. Relative paths are in the folder of the jobs. */
 final class Recipes {
 
-    /** All caches. Those of commands come first, because they are quick and are used at once. */
+    /** All caches. That of {@code up} comes first, because it stands in for the others. */
     static final List<String> ALL =
-            List.of("etcdctl-tls", "etcdctl", "cli", "up", "etcd", "apiserver");
+            List.of("up", "etcdctl-tls", "etcdctl", "cli", "etcd", "apiserver");
 
     /** The caches that need the benchmarks' load generators, which only a checkout has. */
     static final List<String> UNDER_LOAD = List.of("etcd", "apiserver");

@@ -37,6 +37,7 @@ record Training(Caches caches, String loadGenerators) {
                 (commands.isEmpty()
                                 ? Recipes.ALL.stream()
                                 : commands.stream().map(new JvmFlags()::listFor))
+                        .map(list -> Recipes.ALL.contains(list) ? list : "up")
                         .map(list -> hasLoad || !Recipes.UNDER_LOAD.contains(list) ? list : "up")
                         .toList();
         return Recipes.ALL.stream()
@@ -79,9 +80,10 @@ record Training(Caches caches, String loadGenerators) {
     /**
      * Trains what the commands lack, after any other training has ended.
      *
+     * @param forServer whether a server has asked, which doesn't repeat a recent failure
      * @param progress gets a line for each cache
      */
-    void run(List<String> commands, Jobs.Settings settings, PrintStream progress)
+    void run(List<String> commands, boolean forServer, Jobs.Settings settings, PrintStream progress)
             throws IOException, InterruptedException {
         if (missing(commands).isEmpty()) {
             return;
@@ -93,6 +95,9 @@ record Training(Caches caches, String loadGenerators) {
                     settings.failIfStopped();
                     Thread.sleep(Jobs.POLL_MILLIS);
                 }
+            }
+            if (forServer && hasJustFailed(Instant.now())) {
+                return;
             }
             // The jar's date is final only after the existing caches have been checked.
             missing(List.of());

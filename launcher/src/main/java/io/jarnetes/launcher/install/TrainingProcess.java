@@ -155,7 +155,8 @@ public final class TrainingProcess {
                     mode == Mode.FOREGROUND
                             ? List.of(java)
                             : Platform.current().withLowPriority(List.of(java));
-            training.run(commands, new Jobs.Settings(jvm, patience, stop), System.err);
+            boolean forServer = mode != Mode.FOREGROUND && !commands.isEmpty();
+            training.run(commands, forServer, new Jobs.Settings(jvm, patience, stop), System.err);
         } catch (IOException e) {
             // In the build of an image, nobody could read the log afterwards.
             if (!stop.isDone() && Files.exists(training.log())) {

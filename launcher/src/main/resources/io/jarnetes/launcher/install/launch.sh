@@ -11,8 +11,9 @@ is_tuned() {
   for word in $jvm_foreign; do
     case $release in *$word*) return 1 ;; esac
   done
-  for word in $jvm_conflicts; do
-    case "${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} ${_JAVA_OPTIONS-}" in *$word*) return 1 ;; esac
+  # A word that begins with @ names a file of further options.
+  for word in $jvm_conflicts ' @'; do
+    case " ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} ${_JAVA_OPTIONS-}" in *$word*) return 1 ;; esac
   done
   case $release in *" JAVA_VERSION=\"$jvm_version"[!0-9]*) ;; *) return 1 ;; esac
 }

@@ -115,6 +115,7 @@ class LaunchersTest {
             strings = {
                 "JAVA_TOOL_OPTIONS=-XX:+UseG1GC",
                 "JDK_JAVA_OPTIONS='-ea -Xshare:off'",
+                "JDK_JAVA_OPTIONS=@file",
                 "_JAVA_OPTIONS=-Xmx48m"
             })
     void theUsersOptionsWinOverOurs(String variable) {

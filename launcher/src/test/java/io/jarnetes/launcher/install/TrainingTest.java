@@ -47,6 +47,7 @@ class TrainingTest {
         List<String> java = List.of(FakeJava.program(dir, script).toString());
         training.run(
                 PKI,
+                false,
                 new Jobs.Settings(java, patience, stop),
                 new PrintStream(OutputStream.nullOutputStream()));
         return dir.resolve("j-cli.aot");
@@ -75,7 +76,7 @@ class TrainingTest {
     @Test
     void withoutLoadGeneratorsTheCacheOfUpStandsIn() throws IOException {
         List<String> commands = List.of("etcd", "etcdctl");
-        assertThat(training.missing(commands)).containsExactly("etcdctl-tls", "etcdctl", "up");
+        assertThat(training.missing(commands)).containsExactly("up", "etcdctl-tls", "etcdctl");
         Files.createFile(dir.resolve("bench.jar"));
         assertThat(training.missing(commands)).containsExactly("etcdctl-tls", "etcdctl", "etcd");
         assertThat(training.missing(List.of())).isEqualTo(Recipes.ALL);

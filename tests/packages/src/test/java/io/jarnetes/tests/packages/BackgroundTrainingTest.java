@@ -58,7 +58,7 @@ class BackgroundTrainingTest {
                 case $* in *EtcdRehearsal*) echo ready to serve client requests; cat ;; esac
                 echo cache > cache
                 """);
-        Eventually.until("the last cache", () -> Files.exists(dir.resolve("j.aot")));
+        Eventually.until("the last cache", () -> Files.exists(dir.resolve("j-cli.aot")));
         awaitTheEnd();
         assertThat(tools.ok("cd " + dir + " && ls -d *.aot").lines())
                 .containsExactlyInAnyOrder(
