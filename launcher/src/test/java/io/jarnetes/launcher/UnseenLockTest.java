@@ -31,7 +31,12 @@ class UnseenLockTest {
     }
 
     private static void holdFromContainer(Path data) throws IOException {
-        Files.writeString(data.resolve("jarnetes.holder"), "1 pid:[1]\n\n/in/a/container");
+        holdFromContainer(data, "9999-01-01T00:00:00Z");
+    }
+
+    private static void holdFromContainer(Path data, String written) throws IOException {
+        Files.writeString(
+                data.resolve("jarnetes.holder"), "1 pid:[1]\n\n" + written + "\n/in/a/container");
     }
 
     @Test
@@ -46,7 +51,9 @@ class UnseenLockTest {
         }
         assertThat(DirectoryLock.isHeld(dir)).isFalse();
         // After a crash, another process has got the ID.
-        Files.writeString(holder, ProcessId.current().text() + "\n2020-01-01T00:00:00Z\n" + dir);
+        Files.writeString(
+                holder,
+                ProcessId.current().text() + "\n2020-01-01T00:00:00Z".repeat(2) + "\n" + dir);
         assertThat(DirectoryLock.isHeld(dir)).isFalse();
     }
 
@@ -74,6 +81,10 @@ class UnseenLockTest {
 
             cluster.stopComponent("kube-apiserver");
             assertThat(DirectoryLock.isHeld(dir)).isTrue();
+
+            // In a copy, the holder's file is younger than it says.
+            holdFromContainer(dir, "1971-01-01T00:00:00Z");
+            assertThat(DirectoryLock.isHeld(dir)).isFalse();
         }
     }
 }

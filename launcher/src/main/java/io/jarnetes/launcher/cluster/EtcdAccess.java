@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record EtcdAccess(ClientConfig etcd, @Nullable Path encryption) {
 
-    /** The control plane of a data directory is known to run, so it is only slow. */
+    /** The control plane of a data directory is known to run, so we wait longer for it. */
     private static final Duration LOCAL_ANSWER_LIMIT = Duration.ofSeconds(30);
 
     /**

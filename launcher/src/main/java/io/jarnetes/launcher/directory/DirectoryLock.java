@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The lock of a data directory. The first byte of the lock file is locked while a control plane
  * holds the directory, the second one while it is ready. The operating system releases both however
- * the process ends, so a dead control plane never looks alive. If no lock is visible, {@link
- * LockHolder} decides.
+ * the process ends. If no lock is visible, {@link LockHolder} decides.
  */
 public final class DirectoryLock implements AutoCloseable {
 
@@ -84,7 +83,8 @@ public final class DirectoryLock implements AutoCloseable {
     }
 
     /**
-     * Whether the control plane that holds the directory is ready, or was before it began to stop.
+     * Whether the control plane that holds the directory is ready. This may stay true while it
+     * stops.
      */
     public static boolean isReady(Path dir) {
         return isLocked(dir, READY)

@@ -12,44 +12,51 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
  * Records who has a {@link DirectoryLock}, because shared folders don't always pass locks on. The
- * file's lines are the {@link ProcessId}, the process's start time, and the directory. It outlasts
- * a crash, so it counts only while that process lives or the cluster's ports answer.
+ * file's lines are the {@link ProcessId}, the process's start time, the file's own change time, and
+ * the directory. It outlasts a crash, so it counts only while that process lives or the cluster's
+ * ports answer.
  */
 final class LockHolder {
 
     static final String FILE = "jarnetes.holder";
 
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
+    private static final Duration WRITE_LIMIT = Duration.ofSeconds(3);
 
     private LockHolder() {}
 
     static void write(Path dir) {
         String started = started(ProcessHandle.current()).orElse("");
         try {
-            Files.writeString(
-                    dir.resolve(FILE), ProcessId.current().text() + "\n" + started + "\n" + dir);
+            Path file = Files.writeString(dir.resolve(FILE), "");
+            String id = ProcessId.current().text();
+            Files.writeString(file, id + "\n" + started + "\n" + changed(file) + "\n" + dir);
         } catch (IOException e) {
-            // The lock alone must do, so that a snapshot can still be saved from a full disk.
+            // Ignore the failure, so that `snapshot save` works on a full disk.
         }
     }
 
     static boolean runs(Path dir) {
         String[] lines;
         try {
-            lines = Files.readString(dir.resolve(FILE)).split("\n", 3);
-            if (lines.length < 3 || isCopy(dir, Path.of(lines[2]))) {
+            lines = Files.readString(dir.resolve(FILE)).split("\n", 4);
+            if (lines.length < 4 || isCopy(dir, Path.of(lines[3]), Instant.parse(lines[2]))) {
                 return false;
             }
-        } catch (IOException | InvalidPathException e) {
+        } catch (IOException | InvalidPathException | DateTimeParseException e) {
             return false;
         }
         ProcessId id = ProcessId.parse(lines[0]);
@@ -57,12 +64,28 @@ final class LockHolder {
         if (process.isEmpty() && !id.elsewhere()) {
             return false;
         }
-        return process.flatMap(LockHolder::started).equals(Optional.of(lines[1]))
-                || anyPortAnswers(dir);
+        try {
+            return process.flatMap(LockHolder::started).equals(Optional.of(lines[1]))
+                    || anyPortAnswers(dir);
+        } catch (UserException e) {
+            // The recorded settings are damaged, which a start reports.
+            return false;
+        }
     }
 
-    private static boolean isCopy(Path dir, Path original) throws IOException {
-        return Files.exists(original) && !Files.isSameFile(dir, original);
+    /** A copy has the certificates and ports of its original, which may be in another container. */
+    private static boolean isCopy(Path dir, Path original, Instant written) throws IOException {
+        return Files.exists(original)
+                ? !Files.isSameFile(dir, original)
+                : changed(dir.resolve(FILE)).isAfter(written.plus(WRITE_LIMIT));
+    }
+
+    /** A time that no copy of the file keeps. */
+    private static Instant changed(Path file) throws IOException {
+        boolean unix = file.getFileSystem().supportedFileAttributeViews().contains("unix");
+        // On Windows, a file that replaces another one may inherit its earlier time of creation.
+        FileTime own = (FileTime) Files.getAttribute(file, unix ? "unix:ctime" : "creationTime");
+        return Collections.max(List.of(own, Files.getLastModifiedTime(file))).toInstant();
     }
 
     /** Empty for a zombie, which keeps its ID and start time, but has no command. */

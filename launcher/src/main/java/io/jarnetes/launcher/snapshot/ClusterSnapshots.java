@@ -53,7 +53,7 @@ public final class ClusterSnapshots {
         this.lines = CommandLines.ofLastStart(dir, remembered);
         this.keys = new EncryptionKeys(dir, remembered);
         this.runs = DirectoryLock.isHeld(dir);
-        if (!runs) {
+        if (!runs && new Swap(dir).isPending()) {
             // Finishes a restore that was killed.
             DataDirectory.open(dir).close();
         }

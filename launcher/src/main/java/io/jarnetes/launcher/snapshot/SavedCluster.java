@@ -41,7 +41,7 @@ public final class SavedCluster implements AutoCloseable {
     }
 
     /**
-     * @throws UserException if it is damaged, or has no Kubernetes cluster
+     * @throws UserException if it has no Kubernetes cluster
      */
     public static SavedCluster open(Path source, Invocation invocation) {
         Backup backup = DataDirectory.openBackup(source, invocation);

@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.workers;
 
 import io.jarnetes.base.output.Sentence;
+import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.TemporaryFolder;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
@@ -71,7 +72,7 @@ public record Docker(String program) {
                                 .formatted(args.getFirst(), timeout.waited().toSeconds()));
             }
             return new Result(process.exitValue() == 0, end(out), end(err));
-        } catch (IOException e) {
+        } catch (IOException | InspectException e) {
             throw new UserException("Docker's output can't be kept: " + Sentence.of(e), e);
         }
     }

@@ -53,6 +53,10 @@ final class WorkerImage {
             Path logs,
             Progress progress,
             CompletableFuture<Void> stop) {
+        if (prebuilt.contains("@")) {
+            throw new UserException(
+                    "JARNETES_IMAGE needs a tag instead of a digest, because the worker image's name is derived from it");
+        }
         boolean builds = prebuilt.isEmpty();
         try {
             WorkerImage image = new WorkerImage();

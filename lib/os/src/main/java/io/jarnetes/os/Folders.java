@@ -5,6 +5,7 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -51,15 +52,18 @@ public final class Folders {
         return Files.list(folder).filter(file -> !isClutter(file));
     }
 
-    /** Like {@link Files#deleteIfExists}, but a folder with only clutter counts as empty. */
+    /** Like {@link Files#deleteIfExists}, but files that are clutter don't count. */
     public static boolean deleteIfEmpty(Path path) throws IOException {
         try {
             return Files.deleteIfExists(path);
         } catch (DirectoryNotEmptyException e) {
-            try (Stream<Path> files = list(path)) {
-                if (files.findAny().isPresent()) {
-                    throw e;
-                }
+            List<Path> files;
+            try (Stream<Path> all = Files.list(path)) {
+                files = all.toList();
+            }
+            // Folders such as lost+found may hold the user's files.
+            if (!files.stream().allMatch(file -> isClutter(file) && !Files.isDirectory(file))) {
+                throw e;
             }
             delete(path);
             return true;
