@@ -17,6 +17,9 @@ public final class ConnectionShare implements AutoCloseable {
     /** The least that it has held since {@code muchSince}. */
     private long leastBytes;
 
+    /** What it held when it was evicted. */
+    private long leavingBytes;
+
     ConnectionShare(MemoryBudget budget, LongConsumer disconnect) {
         this.budget = budget;
         this.disconnect = disconnect;
@@ -51,8 +54,12 @@ public final class ConnectionShare implements AutoCloseable {
         bytes = sum;
     }
 
+    boolean holdsMuch() {
+        return bytes >= MUCH_BYTES;
+    }
+
     boolean holdsMuchSince(long nanos) {
-        return bytes >= MUCH_BYTES && muchSince - nanos <= 0;
+        return holdsMuch() && muchSince - nanos <= 0;
     }
 
     void evict() {
@@ -63,8 +70,10 @@ public final class ConnectionShare implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         release();
+        budget.countLeaving(-leavingBytes);
+        leavingBytes = 0;
     }
 
     private synchronized long release() {
@@ -72,6 +81,8 @@ public final class ConnectionShare implements AutoCloseable {
         closed = true;
         bytes = 0;
         budget.count(-held);
+        budget.countLeaving(held);
+        leavingBytes += held;
         budget.forget(this);
         return held;
     }

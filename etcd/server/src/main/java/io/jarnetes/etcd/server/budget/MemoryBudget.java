@@ -24,6 +24,10 @@ public final class MemoryBudget {
     private final long limit;
     private final LongSupplier nanoClock;
     private final AtomicLong used = new AtomicLong();
+
+    /** What evicted connections still hold, until their event loops have closed them. */
+    private final AtomicLong leaving = new AtomicLong();
+
     private final Set<ConnectionShare> connections = ConcurrentHashMap.newKeySet();
 
     public MemoryBudget(long limitBytes, LongSupplier nanoClock) {
@@ -72,8 +76,18 @@ public final class MemoryBudget {
         connections.remove(connection);
     }
 
+    void countLeaving(long bytes) {
+        leaving.addAndGet(bytes);
+    }
+
     /** Closes connections while far too much is used. The caller must hold no share's lock. */
-    void enforce() {
+    void enforce(ConnectionShare growing) {
+        // An event loop reads from all its connections before it closes any. Meanwhile, evicting
+        // others frees nothing, so the connection that is being read has to stop.
+        long notFreed = leaving.get();
+        if (notFreed > 0 && used.get() + notFreed > limit + limit / 3 && growing.holdsMuch()) {
+            growing.evict();
+        }
         while (used.get() > limit + limit / 4) {
             evictLargest(connections);
         }

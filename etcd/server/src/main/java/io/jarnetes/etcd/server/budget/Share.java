@@ -45,7 +45,9 @@ public final class Share implements AutoCloseable {
                 count(more);
             }
         }
-        budget.enforce();
+        if (more > 0) {
+            budget.enforce(connection);
+        }
     }
 
     /**

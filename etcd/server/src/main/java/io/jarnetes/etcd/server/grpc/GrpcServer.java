@@ -17,6 +17,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
@@ -118,6 +119,16 @@ public final class GrpcServer {
         channel.pipeline()
                 .addLast(
                         new ChannelInboundHandlerAdapter() {
+                            @Override
+                            public void channelRead(ChannelHandlerContext ctx, Object bytes) {
+                                if (memory.isClosed()) {
+                                    // The connection is evicted, so nothing would count this.
+                                    ReferenceCountUtil.release(bytes);
+                                } else {
+                                    ctx.fireChannelRead(bytes);
+                                }
+                            }
+
                             @Override
                             public void channelUnregistered(ChannelHandlerContext ctx) {
                                 connections.remove(channel);

@@ -20,6 +20,7 @@ final class UndecodedInput extends ChannelInboundHandlerAdapter {
     /** The objects of one decoded header. */
     private static final int LINE_BYTES = 128;
 
+    private final Share share;
     private final BufferSize size;
     private long pendingBytes;
     private long largestHeadBytes;
@@ -27,6 +28,7 @@ final class UndecodedInput extends ChannelInboundHandlerAdapter {
     private @Nullable Future<?> timer;
 
     UndecodedInput(Share share) {
+        this.share = share;
         this.size = new BufferSize(share);
     }
 
@@ -50,6 +52,12 @@ final class UndecodedInput extends ChannelInboundHandlerAdapter {
         ByteBuf bytes = (ByteBuf) message;
         int length = bytes.readableBytes();
         long lineBytes = LINE_BYTES * lines(bytes);
+        // Headers can take 30 times their size once they are decoded, so they are counted first.
+        size.set(Math.max(pendingBytes + lineBytes, largestHeadBytes));
+        if (share.isClosed()) {
+            bytes.release();
+            return;
+        }
         decoded = false;
         ctx.fireChannelRead(message);
         // Even if something was decoded, the lines may belong to the next request.

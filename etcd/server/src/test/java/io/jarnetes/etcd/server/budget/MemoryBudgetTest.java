@@ -72,4 +72,23 @@ class MemoryBudgetTest {
         assertRefused(client("next", 0), 60, Code.UNAVAILABLE);
         assertThat(closed).containsExactly("watching");
     }
+
+    @Test
+    void evictedConnectionsCountUntilTheyAreClosed() {
+        MemoryBudget small = new MemoryBudget(100 * MIB, () -> 0);
+        List<ConnectionShare> all = new ArrayList<>();
+        int readMebibytes = 0;
+        for (int i = 0; i < 30; i++) {
+            all.add(small.connect(_ -> {}));
+            Share share = all.getLast().open(0);
+            for (int read = 0; read < 20 && !share.isClosed(); read++) {
+                share.add(MIB);
+                readMebibytes++;
+            }
+        }
+        assertThat(readMebibytes).isBetween(133, 133 + all.size());
+        assertThat(small.connect(_ -> {}).open(4096).isClosed()).isFalse();
+        all.forEach(ConnectionShare::close);
+        assertThat(small.connect(_ -> {}).open(120 * MIB).isClosed()).isFalse();
+    }
 }
