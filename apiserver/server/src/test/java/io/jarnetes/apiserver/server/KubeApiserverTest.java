@@ -81,23 +81,23 @@ class KubeApiserverTest {
 
     @Test
     void filesAndFlagsAreCheckedBeforeTheStart() throws Exception {
-        String missing = "open /nope: no such file or directory";
+        String missing = "open nope: no such file or directory";
         for (String flag :
                 List.of(
-                        "service-account-key-file=/nope",
-                        "service-account-signing-key-file=/nope",
-                        "client-ca-file=/nope",
-                        "token-auth-file=/nope",
-                        "etcd-cafile=/nope")) {
+                        "service-account-key-file=nope",
+                        "service-account-signing-key-file=nope",
+                        "client-ca-file=nope",
+                        "token-auth-file=nope",
+                        "etcd-cafile=nope")) {
             assertThat(refusal("--" + flag)).as(flag).endsWith(failed(missing));
         }
-        assertThat(refusal("--tls-cert-file=/nope", "--tls-private-key-file=/nope"))
+        assertThat(refusal("--tls-cert-file=nope", "--tls-private-key-file=nope"))
                 .endsWith(failed(missing));
-        assertThat(refusal("--encryption-provider-config=/nope"))
+        assertThat(refusal("--encryption-provider-config=nope"))
                 .endsWith(
                         failed(
                                 "error while parsing file: error while loading file: error reading"
-                                        + " encryption provider configuration file \"/nope\": "
+                                        + " encryption provider configuration file \"nope\": "
                                         + missing));
         assertThat(refusal("--secure-port=70000"))
                 .endsWith(

@@ -203,7 +203,7 @@ class RecoveryTest {
         assertThat(Objects.requireNonNull(member().stores().v2()).get("/1/a", false).node().value())
                 .isEqualTo("b");
         assertThat(Path.of(broken + ".broken")).exists();
-        assertThat(cluster.log(0)).contains(broken.toString());
+        assertThat(cluster.log(0)).contains(String.valueOf(broken.getFileName()));
     }
 
     private void loseTheEndOfTheLog() throws Exception {

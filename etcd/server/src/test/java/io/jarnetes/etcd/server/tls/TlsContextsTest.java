@@ -11,6 +11,7 @@ import io.jarnetes.pki.CertificateAuthority;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.OpenSsl;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -116,6 +117,8 @@ class TlsContextsTest {
 
     @Test
     void aRefusedNameIsABadCertificate() {
+        // The JDK's TLS doesn't let a server choose its alert.
+        String alert = OpenSsl.isAvailable() ? "bad certificate" : "unknown certificate";
         EtcdConfig.Tls own = TestConfigs.mutualTls(cert, key, bundle);
         assertThat(
                         connect(
@@ -123,6 +126,6 @@ class TlsContextsTest {
                                 own.withAdmission(
                                         new EtcdConfig.Admission(
                                                 null, List.of("other"), List.of(), false))))
-                .isEqualTo("remote error: tls: bad certificate");
+                .isEqualTo("remote error: tls: " + alert);
     }
 }
