@@ -17,7 +17,8 @@ class OptionsTest {
 
     @Test
     void areasAndPartsChooseSections() {
-        assertThat(parse("--check --peer " + Programs.JAVA).sections())
+        String program = ProcessHandle.current().info().command().orElseThrow();
+        assertThat(new Options(List.of("--check", "--peer", program)).sections())
                 .containsExactlyElementsOf(EnumSet.complementOf(EnumSet.of(Section.CHURN)));
         assertThat(parse("cluster fail --check one").sections())
                 .containsExactly(Section.WRITES, Section.FAILOVER);

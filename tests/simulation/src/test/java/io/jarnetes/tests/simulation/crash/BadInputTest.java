@@ -14,6 +14,7 @@ import io.jarnetes.etcd.storage.bbolt.Options;
 import io.jarnetes.etcd.storage.disk.CorruptFileException;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.disk.DiskException;
+import io.jarnetes.etcd.storage.disk.DiskFile;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.membership.RaftCluster;
 import io.jarnetes.etcd.storage.snap.Snapshotter;
@@ -24,10 +25,14 @@ import io.jarnetes.tests.support.Seeds;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -35,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -66,7 +72,13 @@ class BadInputTest {
                             .withLockTimeout(Duration.ZERO));
 
     @TempDir Path folder;
-    private final Disk disk = Disk.real();
+    private final List<DiskFile> opened = new ArrayList<>();
+    private final Disk disk =
+            (Disk)
+                    Proxy.newProxyInstance(
+                            Disk.class.getClassLoader(),
+                            new Class<?>[] {Disk.class},
+                            (_, method, args) -> onRealDisk(method, args));
     private final Map<String, byte[]> good = new HashMap<>();
 
     /**
@@ -100,7 +112,9 @@ class BadInputTest {
         }
         try (Stream<Path> files = Files.walk(data)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                good.put(data.relativize(file).toString(), Files.readAllBytes(file));
+                good.put(
+                        data.relativize(file).toString().replace('\\', '/'),
+                        Files.readAllBytes(file));
             }
         }
         assertThat(good.keySet())
@@ -108,6 +122,24 @@ class BadInputTest {
                 .anyMatch(name -> name.endsWith(".snap.db"))
                 .contains("snap/db");
         assertThat(good.keySet().stream().filter(n -> n.endsWith(".wal")).count()).isGreaterThan(2);
+    }
+
+    private Object onRealDisk(Method method, Object[] args) throws Throwable {
+        try {
+            Object result = method.invoke(Disk.real(), args);
+            if (result instanceof DiskFile file) {
+                opened.add(file);
+            }
+            return result;
+        } catch (InvocationTargetException e) {
+            throw e.getTargetException();
+        }
+    }
+
+    /** A {@link MiniMember} that fails to start leaves files open, which Windows can't delete. */
+    @AfterEach
+    void closeFiles() {
+        opened.forEach(DiskFile::close);
     }
 
     private static AuthStore auth(Backend backend) {
@@ -194,7 +226,9 @@ class BadInputTest {
         Map<String, byte[]> contents = new HashMap<>();
         try (Stream<Path> files = Files.walk(data)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                contents.put(data.relativize(file).toString(), Files.readAllBytes(file));
+                contents.put(
+                        data.relativize(file).toString().replace('\\', '/'),
+                        Files.readAllBytes(file));
             }
             return contents;
         } catch (IOException e) {
@@ -371,7 +405,7 @@ class BadInputTest {
         put(data.resolve(name), bad);
         assertThatThrownBy(() -> start(data))
                 .isInstanceOf(CorruptFileException.class)
-                .hasMessageContaining(name)
+                .hasMessageContaining(data.resolve(name).toString())
                 .hasMessageContaining("truncated");
         assertThat(data.resolve("snap/db")).hasBinaryContent(good.get("snap/db"));
         // The received database is older than its snapshot: the previous db with the new one's

@@ -13,15 +13,16 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * Starts {@link Writer}s and kills them. Its classes go into one jar with an AOT cache, so that a
  * start takes a fraction of a second and hundreds of kills fit into a minute or two.
  */
 final class WriterProcess {
-    private static final int KILLED = 128 + 9;
+    private static final int KILLED = OS.WINDOWS.isCurrentOs() ? 1 : 128 + 9;
     private static final long TRAINING_BATCHES = 300;
-    private static final long LONGEST_TRAINING_SECONDS = 60;
+    private static final long LONGEST_TRAINING_SECONDS = 600;
     private static final List<String> FLAGS =
             List.of(
                     "-XX:+UseSerialGC",
@@ -140,7 +141,8 @@ final class WriterProcess {
                 killer.start();
             }
             process.waitFor();
-            if (process.exitValue() != KILLED) {
+            // On Windows, an exception gives the same status as a kill.
+            if (process.exitValue() != KILLED || !killer.fired) {
                 throw new AssertionError(
                         "the writer was not killed but ended with " + process.exitValue());
             }
@@ -158,6 +160,7 @@ final class WriterProcess {
         private final Process process;
         private final long afterNanos;
         private boolean started;
+        private volatile boolean fired;
 
         Killer(Process process, long afterNanos) {
             this.process = process;
@@ -170,6 +173,7 @@ final class WriterProcess {
                 Thread.ofVirtual()
                         .start(() -> {
                             LockSupport.parkNanos(afterNanos);
+                            fired = true;
                             process.toHandle().destroyForcibly();
                         });
             }
