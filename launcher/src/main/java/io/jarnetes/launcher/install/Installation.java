@@ -38,6 +38,11 @@ public record Installation(Path home) {
     /** Copies a jar into a folder, writes launchers for this Java, and says so. */
     public static Installation create(Path jar, Path dir, UserShell shell, PrintStream out)
             throws IOException, NoSuchAlgorithmException {
+        if (dir.toString().contains(File.pathSeparator)) {
+            throw new UserException(
+                    "%s has a \"%s\", which neither Java nor the PATH allows: choose another folder"
+                            .formatted(dir, File.pathSeparator));
+        }
         for (String program : Scripts.PROGRAMS) {
             refuseForeign(Scripts.file(dir, program, shell));
         }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -31,6 +32,7 @@ final class Scripts {
                     "kube-controller-manager",
                     "kube-scheduler");
 
+    private static final int MAX_LAUNCHER_BYTES = 64 << 10;
     private static final String INSTALLED = "-D" + Installation.PROPERTY + "=true";
 
     /** A package can be moved, and linked to. The usual call needs no process to find it. */
@@ -98,14 +100,35 @@ final class Scripts {
             String head =
                     args.length == 1
                             ? PACKAGE + scripts.functions()
-                            : "#!%s\ntop=%s JAVA_HOME=%s\n. \"$top/hack/lib/flags\" || exit\n"
+                            : "#!%s\ntop=%s\n[ ! -x %s/bin/java ] || JAVA_HOME=%3$s\n. \"$top/hack/lib/flags\" || exit\n"
                                     .formatted(
                                             args[2], Shell.quoted(args[1]), Shell.quoted(args[3]));
+            for (String program : PROGRAMS) {
+                scripts.setAsideIfForeign(dir.resolve(program));
+            }
             scripts.write(dir, UserShell.SH, program -> sh(head, program));
         } catch (IOException e) {
             System.err.println("jarnetes: can't install in " + dir + ": " + Sentence.of(e));
             System.exit(1);
         }
+    }
+
+    /** Scripts rely on hack/install to replace upstream's programs, which must not be lost. */
+    private void setAsideIfForeign(Path file) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            return;
+        }
+        if (Files.size(file) < MAX_LAUNCHER_BYTES) {
+            String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+            if (text.contains("run_jar") || text.contains(MARK)) {
+                return;
+            }
+        }
+        Path kept = Path.of(file + ".old");
+        for (int i = 2; Files.exists(kept, LinkOption.NOFOLLOW_LINKS); i++) {
+            kept = Path.of(file + ".old" + i);
+        }
+        out.println(file + " was another program, which is now " + Files.move(file, kept));
     }
 
     static Path file(Path dir, String program, UserShell shell) {

@@ -56,8 +56,11 @@ public record CommandName(String text) {
         return new CommandName(JAVA + (plain ? program : ShellSyntax.current().quoted(program)));
     }
 
-    /** The name for a shell in another folder, where the jar's relative path would be wrong. */
+    /** The name for a shell in another folder, where a relative path would be wrong. */
     public String fromAnyFolder(ShellSyntax syntax) {
+        if (text.matches("[\\w.-]+(/[\\w.-]+)+")) {
+            return syntax.quoted(Path.of(text).toAbsolutePath().normalize());
+        }
         return text.startsWith(JAVA)
                 ? JAVA
                         + syntax.quoted(

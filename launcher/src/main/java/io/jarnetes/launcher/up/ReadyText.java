@@ -33,7 +33,7 @@ public final class ReadyText {
 
                   <%s>
                   <kubectl get nodes>
-                  <etcdctl get /registry --prefix --keys-only>
+                  <%s etcdctl get /registry --prefix --keys-only>
 
                 %s stops everything; the next start brings it back as it was.
                 %sLogs:        %s
@@ -44,6 +44,7 @@ public final class ReadyText {
                 .formatted(
                         detached ? "any" : "another",
                         setVariables(dir, syntax, name),
+                        name.fromAnyFolder(syntax),
                         detached ? stopCommand(dir, syntax, name) : "Ctrl-C",
                         console,
                         syntax.quoted(DataDirectory.logs(dir)),

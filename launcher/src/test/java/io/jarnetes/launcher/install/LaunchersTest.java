@@ -191,6 +191,34 @@ class LaunchersTest {
     }
 
     @Test
+    void aFolderThatWouldSplitTheClassPathIsRefused() {
+        bin = dir.resolve("a:b");
+        assertThatThrownBy(() -> install("one", UserShell.SH))
+                .hasMessageEndingWith("choose another folder");
+        assertThat(bin).doesNotExist();
+    }
+
+    @Test
+    void aCheckoutsLaunchersKeepOtherProgramsAndSurviveTheirJava() throws IOException {
+        Files.writeString(bin.resolve("etcdctl"), "ELF");
+        String bash = tools.ok("command -v bash").strip();
+        String[] words = {bin.toString(), Checkout.root().toString(), bash, dir + "/gone"};
+        Scripts.main(words);
+        Scripts.main(words);
+        assertThat(bin.resolve("etcdctl.old")).hasContent("ELF");
+        assertThat(bin).isDirectoryNotContaining("glob:**{etcd.old,.old2}");
+        assertThat(
+                        tools.ok(
+                                Shell.line(
+                                        List.of(
+                                                "env",
+                                                "JAVA_HOME=" + jdk,
+                                                bin + "/etcd",
+                                                "--version"))))
+                .endsWith("\netcd\n--version\n");
+    }
+
+    @Test
     void otherProgramsAreNotOverwritten() throws IOException {
         Path theirs = Files.writeString(bin.resolve("etcdctl"), "ELF");
         assertThatThrownBy(() -> install("two", UserShell.SH))

@@ -88,10 +88,12 @@ class StartLogTest {
         assertThat(ready("/my data", false, UserShell.SH))
                 .contains(
                         "\n  . '/my data/jarnetes.env'\n",
-                        "\n  kubectl get nodes\n",
+                        "\n  kubectl get nodes\n  j etcdctl get ",
                         "Logs:        '/my data/logs'\n",
                         "rm -r '/my data'\n")
                 .doesNotContain("\u001b", "<", ">");
+        assertThat(new CommandName("hack/run").fromAnyFolder(new ShellSyntax(UserShell.SH)))
+                .matches("'?/.*/hack/run'?");
         assertThat(ready("/d", true, UserShell.SH))
                 .contains("\n  \u001b[1m. /d/jarnetes.env\u001b[0m\n");
     }

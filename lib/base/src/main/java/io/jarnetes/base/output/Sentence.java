@@ -2,9 +2,12 @@ package io.jarnetes.base.output;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 
 /** Describes a failure in one line for a person. */
 public final class Sentence {
@@ -15,6 +18,9 @@ public final class Sentence {
         return switch (failure) {
             case AccessDeniedException e -> e.getFile() + ": permission denied";
             case NoSuchFileException e -> e.getFile() + ": no such file or directory";
+            case FileAlreadyExistsException e -> e.getFile() + ": file exists";
+            case NotDirectoryException e -> e.getFile() + ": not a directory";
+            case DirectoryNotEmptyException e -> e.getFile() + ": directory not empty";
             case FileSystemException e -> e.getFile() + ": " + e.getReason();
             case InvalidPathException e ->
                     e.getInput() + ": not a valid file name: " + e.getReason();
