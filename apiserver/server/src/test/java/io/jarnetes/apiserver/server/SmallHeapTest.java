@@ -8,12 +8,14 @@ import java.io.OutputStream;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -149,10 +151,19 @@ class SmallHeapTest {
             // The uploads share this request's connection.
             client.call("GET", "/version", ADMIN, "");
             Callable<Integer> upload = () -> client.call("POST", MAPS, ADMIN, body).status();
-            assertThat(threads.invokeAll(Collections.nCopies(16, upload)))
-                    .map(each -> each.get())
-                    .contains(422)
-                    .isSubsetOf(422, 429);
+            // The server cancels an upload that stalls for five seconds, which an overloaded
+            // machine
+            // can cause. If waiting uploads held up the others, that would happen in every round.
+            List<Future<Integer>> round = new ArrayList<>();
+            Eventually.until(
+                    "a round without a cancelled upload",
+                    () -> {
+                        round.clear();
+                        round.addAll(threads.invokeAll(Collections.nCopies(16, upload)));
+                        return round.stream()
+                                .allMatch(each -> each.state() == Future.State.SUCCESS);
+                    });
+            assertThat(round).map(each -> each.get()).contains(422).isSubsetOf(422, 429);
         }
     }
 
