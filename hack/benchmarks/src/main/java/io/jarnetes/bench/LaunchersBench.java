@@ -16,7 +16,7 @@ import java.util.List;
 final class LaunchersBench {
     private static final String BASELINE = "hack/install's launchers";
 
-    /** Takes a launcher and a folder. A shell measures, so that Docker's own time doesn't count. */
+    /** Times launcher $0 in folder $1. The script reads the clock, to exclude Docker's start. */
     private static final String START =
             """
             set -e

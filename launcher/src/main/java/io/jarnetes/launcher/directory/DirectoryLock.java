@@ -124,7 +124,7 @@ public final class DirectoryLock implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try (channel) {
-            // At a second close, the file may be the next holder's.
+            // Delete the file only at the first close; later it may belong to another process.
             if (channel.isOpen()) {
                 Files.deleteIfExists(dir.resolve(LockHolder.FILE));
             }
