@@ -31,7 +31,7 @@ class BrokenValueTest {
     void aBrokenValueIsReportedAndEverythingElseWorks() throws Exception {
         spoil("configmaps/default/bad");
         spoil("clusterroles/bad");
-        spoil("masterleases/bad");
+        spoil("masterleases/spoiled");
         spoil("namespaces/bad");
         spoil("priorityclasses/system-node-critical");
         try (ServedApi api = new ServedApi(dir, etcd);
@@ -64,7 +64,7 @@ class BrokenValueTest {
                                             "")
                                     .body())
                     .contains("192.0.2.10")
-                    .doesNotContain("bad");
+                    .doesNotContain("spoiled");
             etcd.delete("/registry/configmaps/default/bad");
             assertThat(client.call("GET", MAPS, ADMIN, "").status()).isEqualTo(200);
         }
