@@ -80,6 +80,21 @@ public final class CommandLines {
         }
     }
 
+    /** A member of etcd. Its client URL is for programs on this machine. */
+    public record Member(String name, Path folder, String clientUrl, String peerUrl) {}
+
+    /** etcd's members. They can change while the cluster runs, and their names may have gaps. */
+    public List<Member> members() {
+        return IntStream.range(0, options.members())
+                .mapToObj(i ->
+                        new Member(
+                                "etcd-" + (i + 1),
+                                dir.resolve("etcd-" + (i + 1)),
+                                etcdEndpoints().get(i),
+                                peerUrls().get(i)))
+                .toList();
+    }
+
     /** All components, ordered so that each comes after those that it depends on. */
     public List<Line> all() {
         List<Line> lines = new ArrayList<>();
