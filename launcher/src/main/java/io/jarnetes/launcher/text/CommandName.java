@@ -25,7 +25,7 @@ public record CommandName(String text) {
      * usage text.
      */
     private static final Pattern PLACE =
-            Pattern.compile("(?m)(?<=`|Usage: |^ {2})" + USUAL + "(?= )");
+            Pattern.compile("(?m)(?<=`|Usage: |^ {2}|^ {2}eval \"\\$\\()" + USUAL + "(?= )");
 
     public static CommandName of(Map<String, String> env) {
         String name = env.getOrDefault(VARIABLE, "");

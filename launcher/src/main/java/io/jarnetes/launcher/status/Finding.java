@@ -1,0 +1,42 @@
+package io.jarnetes.launcher.status;
+
+import io.jarnetes.launcher.text.CommandName;
+import java.util.List;
+
+/**
+ * One thing that is wrong with a cluster.
+ *
+ * @param kind a name for scripts, such as {@code etcd-nospace}
+ * @param cause one line, without a full stop
+ * @param effects what fails because of it, and what the repair can't bring back
+ * @param commands the repair, to be typed in this order; see {@link Cures}
+ */
+public record Finding(String kind, String cause, List<String> effects, List<String> commands) {
+
+    private static final String INDENT = "  ";
+
+    public Finding {
+        effects = List.copyOf(effects);
+        commands = List.copyOf(commands);
+    }
+
+    /** With the name by which the user calls this program in place of {@code jarnetes}. */
+    public Finding calling(CommandName name) {
+        return new Finding(
+                kind,
+                name.in(cause),
+                effects.stream().map(name::in).toList(),
+                commands.stream().map(line -> name.in(INDENT + line).stripLeading()).toList());
+    }
+
+    /** Several lines, without a line break after the last. */
+    public String text() {
+        StringBuilder text = new StringBuilder("Cause:  " + cause);
+        effects.forEach(effect -> text.append("\nEffect: ").append(effect));
+        if (!commands.isEmpty()) {
+            text.append("\nNext:");
+            commands.forEach(line -> text.append('\n').append(INDENT).append(line));
+        }
+        return text.toString();
+    }
+}
