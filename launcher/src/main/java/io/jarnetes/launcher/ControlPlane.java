@@ -38,7 +38,7 @@ public final class ControlPlane implements AutoCloseable {
     /**
      * Starts everything and waits until it is ready.
      *
-     * @throws UserException with one sentence if the caller can correct the problem. Then nothing
+     * @throws UserException with the cause if the caller can correct the problem. Then nothing
      *     is left running, and a first start leaves no incomplete files
      */
     public static ControlPlane start(UpOptions options, Progress progress) {
@@ -51,6 +51,7 @@ public final class ControlPlane implements AutoCloseable {
                         null,
                         null,
                         progress,
+                        null,
                         new CompletableFuture<>()));
     }
 

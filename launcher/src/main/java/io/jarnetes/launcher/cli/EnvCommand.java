@@ -27,7 +27,7 @@ public final class EnvCommand extends OwnCommand {
 
     private static final String USAGE =
             """
-            Usage: jarnetes env [--data-dir DIR] [--wait SECONDS] [--shell SHELL]
+            Usage: jarnetes env [--data-dir DIR] [--wait SECONDS] [--shell SHELL] [--allow-unready]
 
             Prints the variables that kubectl and etcdctl need. To set them:
 
@@ -56,6 +56,11 @@ public final class EnvCommand extends OwnCommand {
                     "shell",
                     "",
                     "sh, fish, powershell or cmd; by default, the one that calls this.");
+    private final Flag<Boolean> allowUnready =
+            flags.bool(
+                    "allow-unready",
+                    false,
+                    "Also print them for a control plane that runs but isn't ready, to repair it.");
 
     public EnvCommand() {
         super("env", USAGE);
@@ -67,10 +72,10 @@ public final class EnvCommand extends OwnCommand {
         Path dir = OwnFlags.directory(dataDir);
         UserShell wanted = shell();
         long end = System.nanoTime() + (long) (wait.get() * 1e9);
-        Optional<String> text = ready(dir);
+        Optional<String> text = variables(dir);
         while (text.isEmpty() && System.nanoTime() < end && !invocation.stop().isDone()) {
             LockSupport.parkNanos(LOOK_NANOS);
-            text = ready(dir);
+            text = variables(dir);
         }
         if (text.isEmpty()) {
             throw new UserException(notReady(dir));
@@ -114,20 +119,28 @@ public final class EnvCommand extends OwnCommand {
         if (!DirectoryLock.isHeld(dir)) {
             return DataDirectory.nothingRuns(dir);
         }
-        return "the control plane on %s isn't ready yet; %s"
+        return "the control plane on %s isn't ready yet; %s%s"
                 .formatted(
                         dir,
                         wait.get() > 0
                                 ? "time ran out, but it goes on starting: try a longer --wait"
-                                : "--wait 60 waits for it");
+                                : "--wait 60 waits for it",
+                        allowUnready.get() ? "" : ". To repair it, use --allow-unready");
     }
 
-    private static Optional<String> ready(Path dir) {
-        if (!DirectoryLock.isReady(dir)) {
-            return Optional.empty();
-        }
+    private Optional<String> variables(Path dir) {
+        Optional<String> early =
+                allowUnready.get() && DirectoryLock.isHeld(dir)
+                        ? read(DataDirectory.unreadyEnvFile(dir))
+                        : Optional.empty();
+        return early.isEmpty() && DirectoryLock.isReady(dir)
+                ? read(DataDirectory.envFile(dir))
+                : early;
+    }
+
+    private static Optional<String> read(Path file) {
         try {
-            return Optional.of(Files.readString(DataDirectory.envFile(dir)));
+            return Optional.of(Files.readString(file));
         } catch (NoSuchFileException e) {
             // The file is deleted when the control plane begins to stop.
             return Optional.empty();

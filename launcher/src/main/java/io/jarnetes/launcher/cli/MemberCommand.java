@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.cli;
 
+import io.jarnetes.launcher.cluster.FaultPort;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.probe.MemberAction;
@@ -19,6 +20,7 @@ public final class MemberCommand extends OwnCommand {
             component (kube-scheduler), a simulated node (node-1), or all of those (node).
 
               stop, start      ends it in order; starts it, without waiting until it is ready
+              restart          stops and starts it; without a NAME everything, which also mends
               mend             undoes all faults, and starts all that is stopped
 
             Only for members of etcd:
@@ -38,15 +40,18 @@ public final class MemberCommand extends OwnCommand {
 
     @Override
     public List<String> words() {
-        return Stream.of(MemberAction.values()).map(MemberAction::word).toList();
+        return Stream.concat(
+                        Stream.of(MemberAction.values()).map(MemberAction::word),
+                        Stream.of(FaultPort.RESTART))
+                .toList();
     }
 
     @Override
     protected int run(Invocation invocation, List<String> words) {
-        MemberAction action =
+        String action =
                 words.stream()
                         .findFirst()
-                        .flatMap(MemberAction::of)
+                        .filter(words()::contains)
                         .orElseThrow(() ->
                                 new UserException(
                                         "the first word must be one of "
@@ -56,12 +61,12 @@ public final class MemberCommand extends OwnCommand {
                         .skip(1)
                         .map(word -> word.matches("[0-9]+") ? "etcd-" + word : word)
                         .toList();
-        if (members.isEmpty() && action != MemberAction.MEND) {
+        if (members.isEmpty() && !List.of(MemberAction.MEND.word(), FaultPort.RESTART).contains(action)) {
             throw new UserException(
-                    "name a member, as in `jarnetes member %s etcd-2`".formatted(action.word()));
+                    "name a member, as in `jarnetes member %s etcd-2`".formatted(action));
         }
         ControlClient.of(OwnFlags.directory(dataDir), invocation, name())
-                .send(action.word(), members);
+                .send(action, members);
         return 0;
     }
 }

@@ -44,8 +44,8 @@ public final class UpCommand extends OwnCommand {
 
             Starts etcd, kube-apiserver, kube-controller-manager, kube-scheduler and simulated
             nodes in one process, and stays in the foreground until Ctrl-C, unless it has --detach.
-            A component that ends is started again, unless it can't recover, as with a full disk. With
-            --workers, Pods run in real containers.
+            A component that ends is started again. A broken cluster keeps running, so that you can
+            repair it. With --workers, Pods run in real containers.
             """;
 
     private static final UpOptions DEFAULTS = UpOptions.usual(Path.of(UpOptions.DATA_DIR));
@@ -255,7 +255,8 @@ public final class UpCommand extends OwnCommand {
                         inLab,
                         saved,
                         console,
-                        new StartLog(out, System::nanoTime),
+                        new StartLog(out, System::nanoTime, CommandName.of(invocation.env())),
+                        owner != null ? null : causes -> printCauses(options.dataDir(), causes, inLab, invocation),
                         invocation.stop())) {
             if (!invocation.stop().isDone()) {
                 long started = ManagementFactory.getRuntimeMXBean().getStartTime();
@@ -279,6 +280,13 @@ public final class UpCommand extends OwnCommand {
             out.println("stopping");
         }
         return 0;
+    }
+
+    private static void printCauses(Path dir, String causes, boolean inLab, Invocation invocation) {
+        String console = UpConsole.line(dir, Terminal.isInteractive(invocation));
+        CommandName name = CommandName.of(invocation.env());
+        invocation.out().print(ReadyText.notReady(dir, causes, console, inLab, ShellSyntax.current(), name));
+        invocation.out().flush();
     }
 
     private static void printNextSteps(UpOptions options, boolean detached, Invocation invocation) {

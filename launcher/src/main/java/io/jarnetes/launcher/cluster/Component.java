@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.cluster;
 
+import java.util.function.Supplier;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
@@ -24,6 +25,7 @@ public final class Component {
     private final CompletableFuture<Void> stop = new CompletableFuture<>();
     private final CompletableFuture<Integer> ended = new CompletableFuture<>();
     private volatile String lastError = "";
+    private volatile Supplier<String> loggedError = () -> "";
 
     private Component(CommandLines.Line line, Path logs) {
         this.line = line;
@@ -52,6 +54,7 @@ public final class Component {
 
     private int runWithLog(Program program, ServerTime time) throws Exception {
         LastErrorStream words = openLog();
+        loggedError = words::lastError;
         try (PrintStream out = new PrintStream(words, true, StandardCharsets.UTF_8)) {
             try {
                 int status =
@@ -80,6 +83,11 @@ public final class Component {
     /** Completes with the exit status, or with the exception that the program threw. */
     public CompletableFuture<Integer> ended() {
         return ended;
+    }
+
+    /** Empty if this run has logged no error. */
+    String lastLoggedError() {
+        return loggedError.get();
     }
 
     /** Why it ended: its exception, or the error in its log. */

@@ -1,11 +1,14 @@
 package io.jarnetes.launcher.cluster;
 
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -22,10 +25,14 @@ public final class Components implements AutoCloseable {
     private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
     private static final Duration LOOK = Duration.ofMillis(100);
 
-    private final List<Supervised> all = new ArrayList<>();
+    private final List<Supervised> all = new CopyOnWriteArrayList<>();
+    private final Function<CommandLines.Line, Component> launch;
+    private final Duration firstPause;
+    private final Object publishing = new Object();
     private final Consumer<String> notices;
     private final Consumer<List<ComponentStatus>> changes;
     private final CompletableFuture<String> failed = new CompletableFuture<>();
+    private volatile @Nullable BiPredicate<String, String> endsTheStart;
     private volatile boolean launched;
     private volatile boolean wasReady;
     private volatile boolean closed;
@@ -53,18 +60,44 @@ public final class Components implements AutoCloseable {
             Duration firstPause) {
         this.notices = notices;
         this.changes = changes;
-        Events events = new Events();
-        for (CommandLines.Line line : lines) {
-            BackOff backOff = new BackOff(firstPause);
-            all.add(new Supervised(line.component(), () -> launch.apply(line), backOff, events));
+        this.launch = launch;
+        this.firstPause = firstPause;
+        lines.forEach(line -> all.add(supervise(line)));
+    }
+
+    private Supervised supervise(CommandLines.Line line) {
+        return new Supervised(
+                line.component(), () -> launch.apply(line), new BackOff(firstPause), new Events());
+    }
+
+    /** Adds a member of etcd, without starting it, unless one of that name is known. */
+    public synchronized void add(CommandLines.Line member) {
+        List<String> names = all.stream().map(Supervised::name).toList();
+        if (!names.contains(member.component())) {
+            all.add(names.indexOf(API_SERVER), supervise(member));
         }
+    }
+
+    /**
+     * Lets the others go on when a component fails, so that a person can repair it.
+     *
+     * @param endsTheStart takes a component's name and error. Until the control plane is ready, it
+     *     chooses the failures that still complete {@link #failed}
+     */
+    public void surviveFailures(BiPredicate<String, String> endsTheStart) {
+        this.endsTheStart = endsTheStart;
+    }
+
+    private boolean survives(String name, String reason) {
+        BiPredicate<String, String> ends = endsTheStart;
+        return ends != null && (wasReady || !ends.test(name, reason));
     }
 
     private final class Events implements Supervised.Listener {
 
         @Override
-        public boolean wasReady() {
-            return wasReady;
+        public boolean retries(String name, String reason) {
+            return wasReady || survives(name, reason);
         }
 
         @Override
@@ -80,19 +113,23 @@ public final class Components implements AutoCloseable {
         }
 
         @Override
-        public void failed(String sentence) {
-            failed.complete(sentence);
+        public void failed(ComponentStatus status, String sentence) {
+            if (survives(status.name(), status.lastReason())) {
+                notices.accept(sentence);
+            } else {
+                failed.complete(sentence);
+            }
         }
     }
 
     private void publish() {
-        synchronized (all) {
+        synchronized (publishing) {
             changes.accept(statuses());
         }
     }
 
     public synchronized void startAll() {
-        all.forEach(Supervised::start);
+        all.forEach(Supervised::startOrFail);
         launched = true;
         // A usual start has nothing to report.
         if (statuses().stream().anyMatch(status -> !status.lastReason().isEmpty())) {
@@ -125,11 +162,12 @@ public final class Components implements AutoCloseable {
                         status.name().startsWith(MEMBER) && status.state() == State.RUNNING);
     }
 
-    /** The names of the components that wait for their restart. */
+    /** The components that wait for their restart, except members: etcd only needs a majority. */
     public List<String> waiting() {
         return statuses().stream()
                 .filter(status -> status.state() == State.WAITING)
                 .map(ComponentStatus::name)
+                .filter(name -> !name.startsWith(MEMBER))
                 .toList();
     }
 
@@ -147,8 +185,17 @@ public final class Components implements AutoCloseable {
             }
             work.run();
         } finally {
-            chosen.forEach(Supervised::start);
+            chosen.forEach(Supervised::startOrFail);
         }
+    }
+
+    /** The last error in the log of a running component whose name begins like this. */
+    public Optional<String> lastError(String prefix) {
+        return all.stream()
+                .filter(each -> each.name().startsWith(prefix))
+                .map(Supervised::lastError)
+                .filter(error -> !error.isEmpty())
+                .findFirst();
     }
 
     /** Starts a component, unless it runs. */

@@ -45,11 +45,16 @@ public final class ControlClient {
 
     /**
      * @param command the caller's name, for messages
-     * @throws UserException if no control plane is ready, or it can't be reached from here
+     * @throws UserException if no control plane runs, or it can't be reached from here
      */
     public static ControlClient of(Path dir, Invocation invocation, String command) {
-        if (!DirectoryLock.isHeld(dir) || !Files.exists(DataDirectory.envFile(dir))) {
+        if (!DirectoryLock.isHeld(dir)) {
             throw new UserException(DataDirectory.nothingRuns(dir));
+        }
+        if (!Files.exists(DataDirectory.unreadyEnvFile(dir))
+                && !Files.exists(DataDirectory.envFile(dir))) {
+            throw new UserException(
+                    "the control plane on " + dir + " is just starting or stopping; try again");
         }
         boolean elsewhere = Remembered.read(dir).process().elsewhere();
         String host = elsewhere ? invocation.env().get(HOST_VARIABLE) : "127.0.0.1";

@@ -22,6 +22,7 @@ import java.util.List;
  */
 public final class FaultPort implements AutoCloseable {
     public static final String RESTORE = "restore";
+    public static final String RESTART = "restart";
 
     static final String FILE = "jarnetes.control";
 
@@ -73,11 +74,24 @@ public final class FaultPort implements AutoCloseable {
             faults.restore(names.getFirst());
             return;
         }
+        if (word.equals(RESTART)) {
+            restart(names);
+            return;
+        }
         MemberAction action =
                 MemberAction.of(word)
                         .orElseThrow(() -> new IllegalArgumentException("unknown action"));
         names.forEach(name -> faults.check(action, name));
         names.forEach(name -> faults.act(action, name));
+    }
+
+    private void restart(List<String> names) {
+        if (names.equals(List.of(""))) {
+            faults.restartAll();
+        } else {
+            act(MemberAction.STOP.word(), names);
+            act(MemberAction.START.word(), names);
+        }
     }
 
     private static byte[] bytes(String text) {

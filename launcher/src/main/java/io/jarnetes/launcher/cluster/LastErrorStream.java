@@ -94,6 +94,10 @@ final class LastErrorStream extends OutputStream {
         return message(!fatal.isEmpty() ? fatal : !error.isEmpty() ? error : last);
     }
 
+    synchronized String lastError() {
+        return message(error);
+    }
+
     /** Strips the log's own format from a line, for a message to a person. */
     static String message(String line) {
         if (line.startsWith("{")) {

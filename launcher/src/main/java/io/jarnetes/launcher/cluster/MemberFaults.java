@@ -99,6 +99,12 @@ public final class MemberFaults implements Probe {
         change(() -> restore.accept(staged));
     }
 
+    synchronized void restartAll() {
+        // The other components give up their leases as they stop, for which they need etcd.
+        members.liftFaults();
+        change(() -> switches.restartAround(() -> {}));
+    }
+
     private void change(Runnable work) {
         try {
             work.run();

@@ -1,5 +1,8 @@
 package io.jarnetes.launcher.cluster;
 
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.directory.ExtraArgs;
+import java.util.regex.Pattern;
 import io.jarnetes.launcher.ComponentStatus.State;
 import java.util.List;
 import java.util.Locale;
@@ -8,7 +11,7 @@ import java.util.Locale;
  * Decides what becomes of a component that has ended by itself. Our programs have upstream's exit
  * statuses, which don't tell causes apart, so this goes by their messages.
  */
-final class RestartPolicy {
+public final class RestartPolicy {
 
     private static final String REMOVED = "permanently removed from the cluster";
 
@@ -26,14 +29,34 @@ final class RestartPolicy {
     private static final List<String> AFTER_ITS_START =
             List.of("leaderelection lost", "a fatal error", "does not answer");
 
+    /** Errors about keys, certificates and members, which don't always name a file. */
+    private static final Pattern DAMAGE =
+            Pattern.compile("(?i)tls:|x509|\\bPEM\\b|certificate|private key|encryption|member");
+
     private RestartPolicy() {}
 
     /**
-     * @param reason the component's last words
-     * @param wasReady whether the control plane has been ready, which proves that flags, files and
-     *     ports are right. Until then, a component that refuses to start would refuse again
+     * Whether a component has refused the user's flags, as opposed to its data directory. Only a
+     * new start can correct those flags.
      */
-    static State next(String reason, boolean wasReady) {
+    public static boolean blamesFlags(UpOptions options, String component, String reason) {
+        String program = component.startsWith("etcd-") ? "etcd" : component;
+        if (options.components().args(program).isEmpty()) {
+            return false;
+        }
+        boolean damage =
+                reason.contains(options.dataDir().toString())
+                        || DAMAGE.matcher(reason).find()
+                        || PERMANENT.stream().anyMatch(reason.toLowerCase(Locale.ROOT)::contains);
+        return !damage || new ExtraArgs(options.components(), program).appearIn(reason);
+    }
+
+    /**
+     * @param reason the component's last words
+     * @param retries whether a component that refuses its flags, files or ports may do better
+     *     later: it has accepted them before, or a person can repair them
+     */
+    static State next(String reason, boolean retries) {
         String text = reason.toLowerCase(Locale.ROOT);
         if (text.contains(REMOVED)) {
             return State.REMOVED;
@@ -41,7 +64,7 @@ final class RestartPolicy {
         if (PERMANENT.stream().anyMatch(text::contains)) {
             return State.FAILED;
         }
-        return wasReady || AFTER_ITS_START.stream().anyMatch(text::contains)
+        return retries || AFTER_ITS_START.stream().anyMatch(text::contains)
                 ? State.WAITING
                 : State.FAILED;
     }

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.cluster;
 
+import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
@@ -19,14 +20,14 @@ final class Supervised {
     /** Is called with the component's lock held, so it must not start or stop anything. */
     interface Listener {
 
-        /** Whether the control plane has been ready. */
-        boolean wasReady();
+        /** Whether a component that has refused to start for this reason gets another try. */
+        boolean retries(String name, String reason);
 
         void changed();
 
         void notice(String sentence);
 
-        void failed(String sentence);
+        void failed(ComponentStatus status, String sentence);
     }
 
     private final String name;
@@ -59,6 +60,10 @@ final class Supervised {
         return status;
     }
 
+    synchronized String lastError() {
+        return run == null ? "" : run.lastLoggedError();
+    }
+
     /**
      * Starts it at once, unless it runs.
      *
@@ -69,6 +74,20 @@ final class Supervised {
             begin();
         }
         return status.state() == State.RUNNING || run == null;
+    }
+
+    /** Like {@link #start}, but a run that can't begin is a failure of this component alone. */
+    synchronized void startOrFail() {
+        try {
+            start();
+        } catch (UserException e) {
+            fail(Sentence.of(e), name + " can't start: " + Sentence.of(e));
+        }
+    }
+
+    private void fail(String reason, String sentence) {
+        set(State.FAILED, reason, null);
+        listener.failed(status, sentence);
     }
 
     private void begin() {
@@ -107,16 +126,14 @@ final class Supervised {
         if (status.state() == State.STOPPED) {
             return;
         }
-        State next = RestartPolicy.next(ended.reason(), listener.wasReady());
+        State next = RestartPolicy.next(ended.reason(), listener.retries(name, ended.reason()));
         if (next == State.WAITING) {
             scheduleRestart(ended);
-            return;
-        }
-        set(next, ended.reason(), null);
-        if (next == State.REMOVED) {
+        } else if (next == State.REMOVED) {
+            set(next, ended.reason(), null);
             listener.notice(name + " was removed from etcd's cluster, so it isn't restarted");
         } else {
-            listener.failed(ended.exitMessage());
+            fail(ended.reason(), ended.exitMessage());
         }
     }
 
@@ -140,7 +157,7 @@ final class Supervised {
                 listener.notice("restarted %s (restart %d)".formatted(name, status.restarts()));
             }
         } catch (InterruptedException | RuntimeException | Error e) {
-            listener.failed(name + " can't be restarted: " + Sentence.of(e));
+            fail(Sentence.of(e), name + " can't be restarted: " + Sentence.of(e));
         }
     }
 

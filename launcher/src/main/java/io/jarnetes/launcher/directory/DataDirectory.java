@@ -41,6 +41,7 @@ public final class DataDirectory implements AutoCloseable {
     private final boolean made;
     private final Remembered remembered;
     private final boolean fresh;
+    private boolean ready;
 
     private DataDirectory(Path dir, DirectoryLock lock, boolean made) {
         this.dir = dir;
@@ -234,11 +235,22 @@ public final class DataDirectory implements AutoCloseable {
      * Writes {@code jarnetes.env}, which only the owner can read, and marks the control plane as
      * ready.
      */
-    public void ready(String text) {
-        Path file = envFile(dir);
+    public synchronized void ready(String text) {
+        ready = true;
+        writeEnv(text);
+        try {
+            lock.ready();
+            Files.deleteIfExists(unreadyEnvFile(dir));
+        } catch (IOException e) {
+            throw new UserException("the data directory can't be written: " + Sentence.of(e), e);
+        }
+    }
+
+    /** Writes the variables again, or for the first time, without changing whether it is ready. */
+    public synchronized void writeEnv(String text) {
+        Path file = ready ? envFile(dir) : unreadyEnvFile(dir);
         try {
             PrivateFile.write(file, text);
-            lock.ready();
         } catch (IOException e) {
             throw new UserException(file + " can't be written: " + Sentence.of(e), e);
         }
@@ -246,6 +258,7 @@ public final class DataDirectory implements AutoCloseable {
 
     public void removeEnv() {
         try {
+            Files.deleteIfExists(unreadyEnvFile(dir));
             Files.deleteIfExists(envFile(dir));
         } catch (IOException e) {
             throw new UserException(envFile(dir) + " can't be removed: " + Sentence.of(e), e);
@@ -256,6 +269,16 @@ public final class DataDirectory implements AutoCloseable {
         return dir.resolve("jarnetes.env");
     }
 
+    /** Holds the variables until the control plane is ready. */
+    public static Path unreadyEnvFile(Path dir) {
+        return dir.resolve("jarnetes.unready");
+    }
+
+    /** Whether no control plane was started here before. */
+    public boolean isFresh() {
+        return fresh;
+    }
+
     /** The error message of a command that needs a running control plane. */
     public static String nothingRuns(Path dir) {
         return "no control plane is ready on %s; start one with `jarnetes up --data-dir %s`"
@@ -264,10 +287,6 @@ public final class DataDirectory implements AutoCloseable {
 
     public Path path() {
         return dir;
-    }
-
-    public Path pki() {
-        return dir.resolve("pki");
     }
 
     public Path logs() {

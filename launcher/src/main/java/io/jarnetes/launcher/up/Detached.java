@@ -29,6 +29,12 @@ public final class Detached {
     /** How the line begins that {@code up} prints when it is ready. */
     public static final String READY = "ready in ";
 
+    /** The first line that {@code up} prints when it needs a repair. */
+    static final String NOT_READY = "The cluster can't become ready:";
+
+    /** How the last of those lines begins. */
+    static final String STAYS = "It keeps running, and becomes ready after the repair.";
+
     private static final String PROPERTY = "jarnetes.detached";
     private static final String ERROR = "up: ";
     private static final long LOOK_NANOS = 20_000_000;
@@ -42,6 +48,7 @@ public final class Detached {
     private final Invocation invocation;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private boolean failing;
+    private boolean needsRepair;
 
     public Detached(Path dir, Invocation invocation) {
         this.dir = dir;
@@ -54,7 +61,7 @@ public final class Detached {
         return Boolean.getBoolean(PROPERTY);
     }
 
-    /** Returns 0 when the control plane is ready, and otherwise the status with which it ended. */
+    /** Returns 0 when the control plane is ready, 1 when it waits for a repair, and otherwise the status with which it ended. */
     public int start() throws IOException {
         if (ProcessHandle.current().pid() == 1) {
             throw new UserException(
@@ -113,6 +120,8 @@ public final class Detached {
             }
             if (interrupted) {
                 Platform.current().requestStop(process.toHandle(), dir);
+            } else if (needsRepair) {
+                return 1;
             }
             LockSupport.parkNanos(LOOK_NANOS);
         }
@@ -128,7 +137,8 @@ public final class Detached {
             }
             String text = line.toString(StandardCharsets.UTF_8);
             line.reset();
-            failing |= text.startsWith(ERROR);
+            failing |= text.startsWith(ERROR) || text.startsWith(NOT_READY);
+            needsRepair |= text.startsWith(STAYS);
             ready |= text.startsWith(READY);
             (failing ? invocation.err() : invocation.out()).println(text);
         }

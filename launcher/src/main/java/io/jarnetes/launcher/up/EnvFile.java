@@ -15,7 +15,7 @@ public final class EnvFile {
     private static final String FIND_FOLDER =
             """
             for JARNETES_DATA in "$(dirname -- "${BASH_SOURCE:-$0}")" jarnetes-data %s; do
-              [ ! -f "$JARNETES_DATA/jarnetes.env" ] || break
+              [ ! -f "$JARNETES_DATA/jarnetes.properties" ] || break
             done
             JARNETES_DATA=$(CDPATH='' cd -- "$JARNETES_DATA" > /dev/null && pwd)
             """;

@@ -7,7 +7,7 @@ import io.jarnetes.os.UserShell;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** What {@code up} prints when everything is ready: what to do next, from any folder. */
+/** What {@code up} prints when it is ready, or can't be: what to do next, from any folder. */
 public final class ReadyText {
 
     private static final String BOLD = "\u001b[1m";
@@ -51,6 +51,30 @@ public final class ReadyText {
                         syntax.remove(dir));
     }
 
+    /**
+     * @param causes what is wrong, with the commands that help
+     */
+    public static String notReady(
+            Path dir, String causes, String console, boolean inLab, ShellSyntax syntax, CommandName name) {
+        return """
+
+                %s
+                %s
+
+                %s:
+                  %s
+                %s%s %s stops it.
+                """
+                .formatted(
+                        Detached.NOT_READY,
+                        name.in(causes),
+                        inLab ? "To open a shell for these commands" : "To connect kubectl and etcdctl first",
+                        inLab ? "docker compose run --rm tools" : env(" --allow-unready", dir, syntax, name),
+                        inLab ? "" : console,
+                        Detached.STAYS,
+                        Detached.isThisProcess() ? stopCommand(dir, syntax, name) : "Ctrl-C");
+    }
+
     private static String stopCommand(Path dir, ShellSyntax syntax, CommandName name) {
         return "`%s`"
                 .formatted(
@@ -58,12 +82,15 @@ public final class ReadyText {
     }
 
     private static String setVariables(Path dir, ShellSyntax syntax, CommandName name) {
-        if (syntax.shell() == UserShell.SH) {
-            return ". " + syntax.quoted(DataDirectory.envFile(dir));
-        }
+        return syntax.shell() == UserShell.SH
+                ? ". " + syntax.quoted(DataDirectory.envFile(dir))
+                : env("", dir, syntax, name);
+    }
+
+    private static String env(String flags, Path dir, ShellSyntax syntax, CommandName name) {
         String shell = syntax.shell().name().toLowerCase(Locale.ROOT);
         return syntax.evaluate(
-                "%s env --shell %s --data-dir %s"
-                        .formatted(name.fromAnyFolder(syntax), shell, syntax.quoted(dir)));
+                "%s env%s --shell %s --data-dir %s"
+                        .formatted(name.fromAnyFolder(syntax), flags, shell, syntax.quoted(dir)));
     }
 }

@@ -1,5 +1,10 @@
 package io.jarnetes.launcher.up;
 
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import io.jarnetes.text.pem.TlsException;
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.CommandLines;
@@ -24,62 +29,66 @@ public record ReadyWait(
         PkiDirectory pki,
         Components components) {
 
-    /** How long a start may go without progress. */
-    private static final Duration READY_LIMIT = Duration.ofSeconds(180);
-
     private static final long LOOK_NANOS = 10_000_000;
 
+    /** A broken cluster may wait for hours. */
+    private static final long BROKEN_LOOK_NANOS = 300_000_000;
+
     /**
+     * @param notReady is told what keeps the cluster from becoming ready, whenever that changes
      * @return false if {@code stop} completes first
-     * @throws UserException if a component fails, or nothing makes progress
+     * @throws UserException if a component fails
      */
-    public boolean await(CompletableFuture<Void> stop, Progress shown) {
-        try (ApiProbe api = ApiProbe.administrator(lines.apiserverUrl(), pki, ApiProbe.STARTING);
-                EtcdProbe etcd =
-                        new EtcdProbe(
-                                api, lines.etcdEndpoints(), options.insecureEtcd() ? null : pki)) {
-            // Ends requests that are still waiting for an answer, so that they don't delay the
-            // stop or the error.
-            CompletableFuture<Object> over = CompletableFuture.anyOf(stop, components.failed());
-            over.thenRun(api::close);
-            over.thenRun(etcd::close);
-            Readiness readiness =
-                    new Readiness(api, etcd, options, lines, directory.identity(), shown);
-            // Class loading counts as progress: it continues in a slow start, and stops in a
-            // stuck one.
-            ProgressTimeout timeout =
-                    new ProgressTimeout(READY_LIMIT, () -> readiness.passed() + loadedClasses());
-            while (!readiness.look()
-                    || !components.waiting().isEmpty()
-                    || components.failed().isDone()) {
-                if (stop.isDone()) {
-                    return false;
+    public boolean await(CompletableFuture<Void> stop, Progress shown, Consumer<String> notReady) {
+        try (StallWatch watch = new StallWatch(directory.path(), components, shown)) {
+            String causes = "";
+            while (!stop.isDone()) {
+                CompletableFuture<String> change = watch.change(causes);
+                CompletableFuture<Object> over =
+                        CompletableFuture.anyOf(stop, components.failed(), change);
+                if (readyBefore(over, watch, causes.isEmpty() ? LOOK_NANOS : BROKEN_LOOK_NANOS)) {
+                    return true;
                 }
-                if (components.failed().isDone()) {
+                if (components.failed().isDone() && !stop.isDone()) {
                     throw new UserException(components.failed().join());
                 }
-                if (timeout.exhausted()) {
-                    throw notReady(readiness, timeout);
+                if (change.isDone()) {
+                    causes = change.join();
+                    if (!causes.isEmpty()) {
+                        notReady.accept(causes);
+                    }
                 }
-                LockSupport.parkNanos(LOOK_NANOS);
+            }
+            return false;
+        }
+    }
+
+    /** Checks everything anew, because a repair may replace certificates or all data. */
+    private boolean readyBefore(CompletableFuture<?> over, StallWatch watch, long pauseNanos) {
+        // Requests that still wait for an answer mustn't delay the stop or the error.
+        AtomicReference<Runnable> abort = new AtomicReference<>(() -> {});
+        var _ = over.thenRun(() -> Objects.requireNonNull(abort.get()).run());
+        while (!over.isDone()) {
+            try (ApiProbe api = ApiProbe.administrator(lines.apiserverUrl(), pki, ApiProbe.STARTING);
+                    EtcdProbe etcd =
+                            new EtcdProbe(
+                                    api, lines.etcdEndpoints(), options.insecureEtcd() ? null : pki)) {
+                abort.set(() -> {
+                    api.close();
+                    etcd.close();
+                });
+                Readiness readiness =
+                        new Readiness(api, etcd, options, lines, directory.identity(), watch);
+                while (!over.isDone() && !(readiness.look() && components.waiting().isEmpty())) {
+                    LockSupport.parkNanos(pauseNanos);
+                }
+                return !over.isDone();
+            } catch (UserException | TlsException | IllegalStateException e) {
+                // The probes' own certificates are damaged.
+                watch.cannotCheck(Sentence.of(e));
+                LockSupport.parkNanos(BROKEN_LOOK_NANOS);
             }
         }
-        return true;
-    }
-
-    private static long loadedClasses() {
-        return ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
-    }
-
-    private UserException notReady(Readiness readiness, ProgressTimeout timeout) {
-        String missing = readiness.missing();
-        return new UserException(
-                "not ready after %d s, and no longer making progress: time ran out waiting for %s; the logs are in %s"
-                        .formatted(
-                                timeout.waited().toSeconds(),
-                                missing.isEmpty()
-                                        ? String.join(", ", components.waiting())
-                                        : missing,
-                                directory.logs()));
+        return false;
     }
 }

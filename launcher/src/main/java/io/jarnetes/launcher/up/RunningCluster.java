@@ -1,5 +1,7 @@
 package io.jarnetes.launcher.up;
 
+import java.util.function.Consumer;
+import io.jarnetes.launcher.cluster.RestartPolicy;
 import io.jarnetes.apiserver.server.KubeApiserver;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
@@ -70,6 +72,7 @@ public final class RunningCluster implements AutoCloseable {
     /** Ends shortly after the start. Until then, only what a Deployment needs is running. */
     private final CompletableFuture<Void> headStart = new CompletableFuture<>();
 
+    private final CompletableFuture<Void> wasReady = new CompletableFuture<>();
     private Map<String, Supplier<Program>> usualPrograms = Map.of();
     private @Nullable Snapshots snapshots;
     private @Nullable UpConsole console;
@@ -101,6 +104,8 @@ public final class RunningCluster implements AutoCloseable {
      *
      * @param programs all programs, by name
      * @param from the data of a new cluster, which is closed when it has been copied; null for none
+     * @param notReady is told why an existing cluster can't become ready, and the start then waits
+     *     for a repair. If it is null, the start fails instead
      */
     public static RunningCluster start(
             UpOptions options,
@@ -109,6 +114,7 @@ public final class RunningCluster implements AutoCloseable {
             @Nullable SavedCluster from,
             @Nullable UpConsole console,
             Progress progress,
+            @Nullable Consumer<String> notReady,
             CompletableFuture<Void> stop) {
 
         DataDirectory directory = DataDirectory.open(options.dataDir());
@@ -133,7 +139,7 @@ public final class RunningCluster implements AutoCloseable {
             cluster.console = console;
             cluster.usualPrograms = programs;
             try {
-                cluster.run(stop);
+                cluster.run(stop, notReady, from != null || !directory.isFresh());
             } catch (RuntimeException | Error e) {
                 cluster.stopAll();
                 throw e;
@@ -246,9 +252,11 @@ public final class RunningCluster implements AutoCloseable {
         progress.notice("restarting on a restored snapshot");
         members.liftFaults();
         switches.restartAround(() -> new Swap(directory.path()).run(staged));
-        if (!awaitReady(stop, Progress.silent())) {
+        if (!awaitReady(stop, Progress.silent(), failWith("the snapshot is restored, but "))) {
             throw new UserException("the snapshot is restored, but the control plane was stopped");
         }
+        // If this restore has repaired a start, its caller expects jarnetes.env.
+        CompletableFuture.anyOf(wasReady, stop, failed()).join();
         progress.notice("ready again");
     }
 
@@ -263,7 +271,7 @@ public final class RunningCluster implements AutoCloseable {
         }
     }
 
-    private void run(CompletableFuture<Void> stop) {
+    private void run(CompletableFuture<Void> stop, @Nullable Consumer<String> notReady, boolean existing) {
         try {
             Files.createDirectories(directory.logs());
         } catch (IOException e) {
@@ -273,18 +281,23 @@ public final class RunningCluster implements AutoCloseable {
         if (options.temporary() || options.workers().enabled()) {
             headStart.complete(null);
         }
+        if (notReady != null) {
+            components.surviveFailures(
+                    (name, error) -> !existing || RestartPolicy.blamesFlags(options, name, error));
+        }
         components.startAll();
-        if (awaitReady(stop, progress)) {
+        if (console != null) {
+            Controls controls =
+                    new Controls(members, components, switches, staged -> restore(staged, stop));
+            console.open(directory.path(), controls, progress);
+            directory.writeEnv(EnvFile.text(this));
+        }
+        if (awaitReady(stop, progress, notReady != null && existing ? notReady : failWith(""))) {
             components.ready();
             var _ = headStart.completeOnTimeout(null, HEAD_START_MILLIS, TimeUnit.MILLISECONDS);
             credentials.remoteAccess().ifPresent(progress::notice);
-            if (console != null) {
-                Controls controls =
-                        new Controls(
-                                members, components, switches, staged -> restore(staged, stop));
-                console.open(directory.path(), controls, progress);
-            }
             directory.ready(EnvFile.text(this));
+            wasReady.complete(null);
             // A temporary control plane makes the key only when its kubeconfig is asked for, so
             // that it doesn't take CPU time from the first test.
             if (!options.temporary()) {
@@ -293,8 +306,14 @@ public final class RunningCluster implements AutoCloseable {
         }
     }
 
-    private boolean awaitReady(CompletableFuture<Void> stop, Progress shown) {
-        return new ReadyWait(directory, lines, options, pki(), components).await(stop, shown);
+    private boolean awaitReady(CompletableFuture<Void> stop, Progress shown, Consumer<String> notReady) {
+        return new ReadyWait(directory, lines, options, pki(), components).await(stop, shown, notReady);
+    }
+
+    private static Consumer<String> failWith(String beginning) {
+        return causes -> {
+            throw new UserException(beginning + "the control plane can't become ready:\n" + causes);
+        };
     }
 
     public CompletableFuture<String> failed() {
@@ -369,13 +388,13 @@ public final class RunningCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        directory.removeEnv();
         stopAll();
         workers.close(progress);
         directory.close();
     }
 
     private void stopAll() {
+        directory.removeEnv();
         if (console != null) {
             console.close(progress);
         }

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.up;
 
+import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.Progress;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -17,6 +18,7 @@ public final class StartLog implements Progress {
 
     private final PrintStream out;
     private final LongSupplier nanos;
+    private final CommandName name;
     private final long began;
     private String awaited = "";
     private long printed;
@@ -24,7 +26,8 @@ public final class StartLog implements Progress {
     /**
      * @param nanos a monotonic clock
      */
-    public StartLog(PrintStream out, LongSupplier nanos) {
+    public StartLog(PrintStream out, LongSupplier nanos, CommandName name) {
+        this.name = name;
         this.out = out;
         this.nanos = nanos;
         this.began = nanos.getAsLong();
@@ -51,7 +54,7 @@ public final class StartLog implements Progress {
 
     @Override
     public void notice(String sentence) {
-        out.println(sentence);
+        out.println(name.in(sentence));
     }
 
     private void print(String line) {

@@ -1,0 +1,173 @@
+package io.jarnetes.launcher.up;
+
+import io.jarnetes.base.output.Sentence;
+import io.jarnetes.launcher.Progress;
+import io.jarnetes.launcher.cluster.Components;
+import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.status.Diagnosis;
+import io.jarnetes.launcher.status.Finding;
+import io.jarnetes.launcher.timeout.ProgressTimeout;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * Follows the progress of a start, and looks for the cause when it stalls. It has its own thread,
+ * because a check of readiness can wait half a minute for a broken cluster.
+ */
+final class StallWatch implements Progress, AutoCloseable {
+
+    /** How long a start may stall without a known cause. */
+    private static final Duration STALL_LIMIT = Duration.ofSeconds(180);
+
+    private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final int LOOKS_BEFORE_LAST_ERROR = 3;
+
+    /** Class loading counts as progress: it continues in a slow start, and stops in a stuck one. */
+    private static final int CLASSES_OF_PROGRESS = 200;
+
+    private final Path dir;
+    private final Components components;
+    private final Progress shown;
+    private final Set<String> passed = ConcurrentHashMap.newKeySet();
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private volatile String awaited = "etcd";
+    private volatile String checkError = "";
+    private volatile String causes = "";
+    private CompletableFuture<String> change = new CompletableFuture<>();
+
+    StallWatch(Path dir, Components components, Progress shown) {
+        this.dir = dir;
+        this.components = components;
+        this.shown = shown;
+        Thread.ofPlatform().name("stall-watch").daemon().start(this::watch);
+    }
+
+    @Override
+    public void up(String what, String detail) {
+        if (passed.add(what)) {
+            shown.up(what, detail);
+        }
+    }
+
+    @Override
+    public void waiting(String what) {
+        awaited = what;
+        // These lines would push the cause off the screen.
+        if (causes.isEmpty()) {
+            shown.waiting(what);
+        }
+    }
+
+    void cannotCheck(String error) {
+        checkError = error;
+    }
+
+    /** Completes with the causes once they differ from those known. An empty text means none. */
+    synchronized CompletableFuture<String> change(String known) {
+        change = new CompletableFuture<>();
+        if (!causes.equals(known)) {
+            change.complete(causes);
+        }
+        return change;
+    }
+
+    private synchronized void report(String text) {
+        if (!text.equals(causes)) {
+            causes = text;
+            change.complete(text);
+        }
+    }
+
+    private void watch() {
+        if (!pause()) {
+            return;
+        }
+        List<String> previous = List.of();
+        List<String> reported = List.of();
+        ProgressTimeout timeout = newTimeout();
+        int unexplained = 0;
+        while (awaitStall()) {
+            List<Finding> found = diagnose();
+            List<String> now = found.stream().map(Finding::cause).toList();
+            unexplained = found.isEmpty() ? unexplained + 1 : 0;
+            // A cause must be seen twice, so that a passing state never fails a start.
+            if (!now.equals(reported) && (now.isEmpty() || now.equals(previous))) {
+                reported = now;
+                timeout = newTimeout();
+                report(found.stream().map(Finding::text).collect(Collectors.joining("\n\n")));
+            } else if (causes.isEmpty() && timeout.exhausted()) {
+                report(timeRanOut(timeout));
+            } else if (unexplained == LOOKS_BEFORE_LAST_ERROR && !lastError().isEmpty() && closed.getCount() > 0) {
+                shown.notice("waiting for " + awaited + lastError());
+            }
+            previous = now;
+        }
+    }
+
+    private ProgressTimeout newTimeout() {
+        return new ProgressTimeout(STALL_LIMIT, () -> passed.size() + loadedClasses());
+    }
+
+    /** Returns false when the watch is closed. A start that is only slow is spared the diagnosis. */
+    private boolean awaitStall() {
+        for (long classes = loadedClasses(); pause(); classes = loadedClasses()) {
+            if (loadedClasses() - classes < CLASSES_OF_PROGRESS) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean pause() {
+        try {
+            return !closed.await(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private List<Finding> diagnose() {
+        try {
+            return Diagnosis.of(dir).causes();
+        } catch (RuntimeException e) {
+            cannotCheck(Sentence.of(e));
+            return List.of();
+        }
+    }
+
+    private String timeRanOut(ProgressTimeout timeout) {
+        return "time ran out after %d s, waiting for %s%s%s; the logs are in %s"
+                .formatted(
+                        timeout.waited().toSeconds(),
+                        awaited,
+                        // Checks pass in order, so everything but the containers is ready.
+                        awaited.equals("worker-1")
+                                ? " (does a firewall keep Docker's network from the API server's port?)"
+                                : "",
+                        lastError(),
+                        DataDirectory.logs(dir));
+    }
+
+    private String lastError() {
+        String error = components.lastError(awaited).orElse(checkError);
+        return error.isEmpty() ? "" : "; the last error: " + error;
+    }
+
+    private static long loadedClasses() {
+        return ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
+    }
+}
