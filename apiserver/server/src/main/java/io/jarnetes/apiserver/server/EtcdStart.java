@@ -1,5 +1,7 @@
 package io.jarnetes.apiserver.server;
 
+import java.util.Set;
+import java.util.HashSet;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdConnection;
@@ -56,7 +58,7 @@ final class EtcdStart {
     void await(CompletableFuture<Void> stop) throws IOException {
         long began = System.nanoTime();
         EtcdStartTimeout timeout = new EtcdStartTimeout(urls, Watchdog.clock(), Load::stretch);
-        boolean warned = false;
+        Set<Boolean> warned = new HashSet<>();
         AtomicBoolean answered = new AtomicBoolean();
         // Closing the connection ends a call that still waits for an answer.
         stop.thenRun(() -> {
@@ -76,23 +78,28 @@ final class EtcdStart {
                 if (stop.isDone()) {
                     continue;
                 }
+                boolean refused = e.isRefusal();
                 if (timeout.isOver()) {
                     throw new IOException(
                             "etcd at "
                                     + endpoints
-                                    + " does not answer: time ran out after "
+                                    + (refused ? " refuses the API server" : " does not answer")
+                                    + ": time ran out after "
                                     + timeout.waited().toSeconds()
                                     + " s: "
                                     + e.getMessage(),
                             e);
                 }
-                if (!warned && System.nanoTime() - began > SILENCE.toNanos()) {
-                    log.warn(
-                            "Waiting for etcd, which doesn't answer: start it, or correct"
-                                    + " --etcd-servers",
+                if (System.nanoTime() - began > SILENCE.toNanos() && warned.add(refused)) {
+                    log.error(
+                            refused
+                                    ? "Waiting for etcd, which refuses the API server's requests"
+                                    : "Waiting for etcd, which doesn't answer: start it, or correct"
+                                            + " --etcd-servers",
                             "endpoints",
-                            endpoints);
-                    warned = true;
+                            endpoints,
+                            "err",
+                            e.getMessage());
                 }
                 pause();
             }

@@ -46,6 +46,12 @@ public class StorageException extends RuntimeException {
         return "";
     }
 
+    /** Whether etcd has answered, but doesn't accept the client or its request. */
+    public final boolean isRefusal() {
+        return kind == Kind.REFUSED
+                || String.valueOf(getMessage()).contains("etcdserver: permission denied");
+    }
+
     public final Kind kind() {
         return kind;
     }
