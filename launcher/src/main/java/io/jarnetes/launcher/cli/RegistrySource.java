@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.cli;
 
+import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.base.Load;
 import io.jarnetes.base.flags.Flag;
@@ -33,7 +34,6 @@ public final class RegistrySource {
     private static final String ENCRYPTION = Value.ENCRYPTION_FLAG;
 
     /** The API server's encryption configuration, in a folder of {@code pki init}. */
-    private static final String KEYS = "encryption-config.yaml";
 
     private static final String VARIABLES = "ETCDCTL_";
 
@@ -216,11 +216,11 @@ public final class RegistrySource {
     private static @Nullable Path beside(String authority, String kubeconfigs) {
         List<Path> places = new ArrayList<>();
         if (!authority.isEmpty()) {
-            places.add(Path.of(authority).resolveSibling("..").resolve(KEYS));
+            places.add(Path.of(authority).resolveSibling("..").resolve(Swap.KEYS));
         }
         for (String kubeconfig : kubeconfigs.split(File.pathSeparator, -1)) {
             if (!kubeconfig.isEmpty()) {
-                places.add(Path.of(kubeconfig).resolveSibling(KEYS));
+                places.add(Path.of(kubeconfig).resolveSibling(Swap.KEYS));
             }
         }
         return places.stream()

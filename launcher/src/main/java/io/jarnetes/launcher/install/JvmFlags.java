@@ -13,10 +13,10 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 
 /** The lists in {@code jvm-flags.txt}, which explains them. */
-final class JvmFlags {
+public final class JvmFlags {
 
     /** The variables from which every JVM takes further options. */
-    static final List<String> OPTION_VARIABLES =
+    public static final List<String> OPTION_VARIABLES =
             List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     /**

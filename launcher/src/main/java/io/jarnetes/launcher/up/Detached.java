@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.up;
 
+import io.jarnetes.launcher.install.JvmFlags;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Logs;
@@ -38,10 +39,6 @@ public final class Detached {
     private static final String PROPERTY = "jarnetes.detached";
     private static final String ERROR = "up: ";
     private static final long LOOK_NANOS = 20_000_000;
-
-    /** The JVM has added these to its flags already. */
-    private static final List<String> NOT_PASSED_ON =
-            List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     private final Path dir;
     private final Path log;
@@ -96,7 +93,8 @@ public final class Detached {
         command.add("up");
         command.addAll(invocation.args());
         ProcessBuilder builder = Platform.current().process(command);
-        NOT_PASSED_ON.forEach(builder.environment()::remove);
+        // The JVM has added these variables to its flags already.
+        JvmFlags.OPTION_VARIABLES.forEach(builder.environment()::remove);
         builder.environment().put(CommandName.VARIABLE, CommandName.of(invocation.env()).text());
         return builder.redirectErrorStream(true).redirectOutput(Redirect.appendTo(log.toFile()));
     }
