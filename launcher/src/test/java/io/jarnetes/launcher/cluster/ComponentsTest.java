@@ -1,5 +1,8 @@
 package io.jarnetes.launcher.cluster;
 
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.ComponentOptions;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -123,6 +126,39 @@ class ComponentsTest {
                     .startsWith("kube-scheduler ended (exit status 1): Error: unknown flag: --x;");
         }
         assertThat(runs).isEmpty();
+    }
+
+    @Test
+    void damageWaitsForARepairButAWrongFlagEndsTheStart() throws InterruptedException {
+        try (Components components = started(NEVER, "etcd-1", "kube-apiserver", SCHEDULER)) {
+            components.surviveFailures((_, error) -> error.contains("flag"));
+            runs.take().error.complete("0.wal: corrupt at offset 8");
+            assertThat(notices.take()).contains("corrupt").doesNotContain("restarting");
+            runs.take().error.complete("ca.crt: no such file");
+            assertThat(notices.take()).contains("ca.crt", "restarting");
+            components.start("etcd-1");
+            assertThat(notices.take()).isEqualTo("started etcd-1");
+            assertThat(components.failed()).isNotDone();
+            runs.take().error.complete("unknown flag: --x");
+            assertThat(components.failed().join()).contains("--x");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "etcd-1, nope=1, flag provided but not defined: -nope, true",
+        "etcd-1, election-timeout=1, the time-out is too short, true",
+        "etcd-1, cert-file=my.crt, tls: open my.crt: no such file, true",
+        "etcd-1, member-x=1, flag provided but not defined: -member-x, true",
+        "etcd-1, snapshot-count=8, 0.wal: corrupt at offset 8, false",
+        "etcd-1, snapshot-count=8, tls: private key does not match public key, false",
+        "kube-scheduler, snapshot-count=8, anything, false"
+    })
+    void whatIsBlamedOnAFlagForEtcd(String component, String flag, String error, boolean blamed) {
+        UpOptions options =
+                UpOptions.usual(dir)
+                        .withComponents(new ComponentOptions(false, Map.of("etcd", List.of(flag)), true));
+        assertThat(RestartPolicy.blamesFlags(options, component, error)).isEqualTo(blamed);
     }
 
     @Test

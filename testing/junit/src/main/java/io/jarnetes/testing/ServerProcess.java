@@ -27,7 +27,7 @@ final class ServerProcess implements AutoCloseable {
     private static final String READY = "ready in ";
 
     /** How many of its last lines an error contains if it ends by itself. */
-    private static final int LAST_LINES = 12;
+    private static final int LAST_LINES = 40;
 
     /** Environment variables with JVM options for the tests, which another Java may refuse. */
     private static final List<String> NOT_INHERITED =

@@ -1,0 +1,85 @@
+package io.jarnetes.tests.kubernetes.up;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.jarnetes.base.Program;
+import io.jarnetes.launcher.Commands;
+import io.jarnetes.launcher.ControlPlane;
+import io.jarnetes.launcher.Progress;
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.cli.EnvCommand;
+import io.jarnetes.launcher.cli.LogsCommand;
+import io.jarnetes.launcher.cli.MemberCommand;
+import io.jarnetes.launcher.cli.SnapshotCommand;
+import io.jarnetes.launcher.cli.StatusCommand;
+import io.jarnetes.launcher.cli.StopCommand;
+import io.jarnetes.tests.support.Jar;
+import io.jarnetes.tests.support.Tools;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What each way to start does with a cluster that can't become ready. */
+@Tag("kubernetes")
+class UnreadyTest {
+    @TempDir Path home;
+
+    private Path data() {
+        return home.resolve("jarnetes-data");
+    }
+
+    private String up(int status, String flag) throws IOException {
+        try (Jar jar = Jar.start(home, List.of("up", "--detach", "--ephemeral-ports", "--members=1", flag))) {
+            assertThat(jar.await(240)).as(jar.output()).isEqualTo(status);
+            return jar.output();
+        }
+    }
+
+    private String run(Program command, String... words) throws Exception {
+        Stream<String> all = Stream.concat(Stream.of(words), Stream.of("--data-dir=" + data()));
+        return Commands.run(command, all.toArray(String[]::new)).output();
+    }
+
+    private Tools tools(String flag) throws Exception {
+        return Tools.ofEnv(run(new EnvCommand(), "--shell=sh", flag));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        run(new StopCommand());
+    }
+
+    @Test
+    void onlyAPersonsClusterWaitsForItsRepair() throws Exception {
+        up(0, "--etcd-arg=quota-backend-bytes=2000000");
+        tools("--allow-unready")
+                .until("printf %01000000d 0 | etcdctl put big", text -> text.contains("space exceeded"));
+        stop();
+
+        UpOptions options = UpOptions.ephemeral(data()).withMembers(1);
+        assertThatThrownBy(() -> ControlPlane.start(options, Progress.silent()).close())
+                .hasMessageContaining("NOSPACE");
+        assertThat(up(1, "--kube-scheduler-arg=nope=1")).contains("unknown flag: --nope");
+        assertThatThrownBy(() -> tools("--allow-unready")).hasMessageContaining("no control plane");
+
+        assertThat(up(1, "--etcd-arg=quota-backend-bytes=90000000"))
+                .contains("NOSPACE", "alarm disarm", "--allow-unready", "Console:", "`jarnetes stop`");
+        assertThat(data().resolve("jarnetes.env")).doesNotExist();
+        assertThatThrownBy(() -> tools("--wait=0")).hasMessageContaining("--allow-unready");
+        assertThat(run(new StatusCommand())).contains("NOSPACE");
+        assertThat(run(new LogsCommand(), "etcd-1")).contains("NOSPACE");
+        Path saved = home.resolve("saved.zip");
+        run(new SnapshotCommand(), "save", saved.toString());
+        assertThat(saved).isNotEmptyFile();
+        run(new MemberCommand(), "restart", "kube-scheduler");
+
+        tools("--allow-unready").ok("etcdctl alarm disarm");
+        tools("--wait=240").ok("kubectl create namespace repaired");
+    }
+}
