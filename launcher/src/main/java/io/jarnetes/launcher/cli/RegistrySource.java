@@ -33,8 +33,6 @@ public final class RegistrySource {
 
     private static final String ENCRYPTION = Value.ENCRYPTION_FLAG;
 
-    /** The API server's encryption configuration, in a folder of {@code pki init}. */
-
     private static final String VARIABLES = "ETCDCTL_";
 
     /** How long an etcd elsewhere may take to answer; the same as etcdctl's limit. */
