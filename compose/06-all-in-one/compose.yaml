@@ -72,6 +72,7 @@ services:
         ${ETCD_1_PORT:-2379}=jarnetes:${ETCD_1_PORT:-2379}
         ${ETCD_2_PORT:-22379}=jarnetes:${ETCD_2_PORT:-22379}
         ${ETCD_3_PORT:-32379}=jarnetes:${ETCD_3_PORT:-32379}
+        42379=jarnetes:42379 52379=jarnetes:52379 62379=jarnetes:62379 12379=jarnetes:12379
       JARNETES_DATA_DIR: /data/jarnetes-data
       JARNETES_UP_HOST: jarnetes
       JARNETES_ETCDCTL_DEFAULTS: "true"

@@ -144,6 +144,7 @@ services:
         ${ETCD_1_PORT:-2379}=control-plane:${ETCD_1_PORT:-2379}
         ${ETCD_2_PORT:-22379}=control-plane:${ETCD_2_PORT:-22379}
         ${ETCD_3_PORT:-32379}=control-plane:${ETCD_3_PORT:-32379}
+        42379=control-plane:42379 52379=control-plane:52379 62379=control-plane:62379 12379=control-plane:12379
         ${NODE_PORT:-30080}=worker-1:30080
       JARNETES_CLUSTER: ${COMPOSE_PROJECT_NAME}
       JARNETES_DATA_DIR: /lab/jarnetes-data

@@ -40,6 +40,13 @@ public final class ClusterViews implements Feature {
         }
     }
 
+    /** Asks these members of the same cluster from now on. */
+    public void useEndpoints(List<String> urls) {
+        if (cluster != null) {
+            cluster.useEndpoints(urls);
+        }
+    }
+
     /** The authors of writes, as the API server has authenticated them. */
     public Requests requests() {
         return recorder;

@@ -104,7 +104,7 @@ class RefusalTest {
         String before = Files.readString(data.resolve("jarnetes.properties"));
         int kept;
         try (DataDirectory directory = DataDirectory.open(data)) {
-            kept = directory.peerPorts().get(0);
+            kept = directory.slots().getFirst().peerPort();
         }
         try (ServerSocket socket = new ServerSocket()) {
             socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), kept));

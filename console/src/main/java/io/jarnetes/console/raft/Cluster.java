@@ -28,12 +28,16 @@ public final class Cluster implements AutoCloseable {
             MemberReader.@Nullable Status status,
             @Nullable String error) {}
 
-    private final ClientConfig config;
+    private volatile ClientConfig config;
     private final Map<String, EndpointPoll> polls = new ConcurrentHashMap<>();
     private volatile List<MemberReader.Listed> listed = List.of();
 
     public Cluster(ClientConfig config) {
         this.config = config;
+    }
+
+    public synchronized void useEndpoints(List<String> urls) {
+        config = config.withEndpoints(urls);
     }
 
     /**

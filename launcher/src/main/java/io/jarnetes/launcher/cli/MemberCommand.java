@@ -1,12 +1,15 @@
 package io.jarnetes.launcher.cli;
 
-import io.jarnetes.launcher.cluster.FaultPort;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.probe.MemberAction;
+import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.ControlClient;
+import io.jarnetes.launcher.cluster.FaultPort;
 import io.jarnetes.launcher.cluster.MemberFaults;
+import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.text.UserException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -25,6 +28,7 @@ public final class MemberCommand extends OwnCommand {
 
             Only for members of etcd:
 
+              start            also starts a new member as etcd-N, after `etcdctl member add`
               kill             ends it without handing over its leadership or saving its database
               pause, unpause   stops its clock; it answers neither members nor clients
               cut, connect     lets nothing pass between it and the other members
@@ -61,12 +65,28 @@ public final class MemberCommand extends OwnCommand {
                         .skip(1)
                         .map(word -> word.matches("[0-9]+") ? "etcd-" + word : word)
                         .toList();
-        if (members.isEmpty() && !List.of(MemberAction.MEND.word(), FaultPort.RESTART).contains(action)) {
+        if (members.isEmpty()
+                && !List.of(MemberAction.MEND.word(), FaultPort.RESTART).contains(action)) {
             throw new UserException(
                     "name a member, as in `jarnetes member %s etcd-2`".formatted(action));
         }
-        ControlClient.of(OwnFlags.directory(dataDir), invocation, name())
-                .send(action, members);
+        Path dir = OwnFlags.directory(dataDir);
+        ControlClient up = ControlClient.of(dir, invocation, name());
+        List<CommandLines.Member> before = etcdMembers(dir);
+        up.send(action, members);
+        for (CommandLines.Member member : etcdMembers(dir)) {
+            if (members.contains(member.name()) && !before.contains(member)) {
+                invocation
+                        .out()
+                        .printf(
+                                "%s joins etcd's cluster, with the client URL %s%n",
+                                member.name(), member.clientUrl());
+            }
+        }
         return 0;
+    }
+
+    private static List<CommandLines.Member> etcdMembers(Path dir) {
+        return CommandLines.ofLastStart(dir, Remembered.read(dir)).members();
     }
 }

@@ -200,6 +200,13 @@ public final class RegistryCommand extends OwnCommand {
         }
         usage.problems().forEach(problem -> registry.unreadable(problem, problem));
         out.usage(usage);
+        for (String alarm : registry.store().alarms()) {
+            invocation
+                    .err()
+                    .printf(
+                            "Warning: etcd has the alarm %s, and refuses writes until `etcdctl alarm disarm`%n",
+                            alarm);
+        }
     }
 
     private void changes(

@@ -59,7 +59,7 @@ public final class UpCommand extends OwnCommand {
                     UpOptions.MEMBERS,
                     1,
                     UpOptions.MOST_MEMBERS,
-                    "Number of etcd members; a restart can't change it.");
+                    "Number of etcd members that a new cluster begins with.");
     private final Flag<Integer> nodes =
             flags.number(
                     "nodes", DEFAULTS.nodes(), 0, Integer.MAX_VALUE, "Number of simulated nodes.");
@@ -202,7 +202,7 @@ public final class UpCommand extends OwnCommand {
         if (from.get().isEmpty()) {
             throw new UserException("--from is empty: it must name a file");
         }
-        if (!OneCluster.hasData(dir, remembered.members())) {
+        if (!OneCluster.hasData(dir)) {
             return SavedCluster.open(Path.of(from.get()), invocation);
         }
         if (!inLab) {
@@ -256,7 +256,10 @@ public final class UpCommand extends OwnCommand {
                         saved,
                         console,
                         new StartLog(out, System::nanoTime, CommandName.of(invocation.env())),
-                        owner != null ? null : causes -> printCauses(options.dataDir(), causes, inLab, invocation),
+                        owner != null
+                                ? null
+                                : causes ->
+                                        printCauses(options.dataDir(), causes, inLab, invocation),
                         invocation.stop())) {
             if (!invocation.stop().isDone()) {
                 long started = ManagementFactory.getRuntimeMXBean().getStartTime();
@@ -285,7 +288,11 @@ public final class UpCommand extends OwnCommand {
     private static void printCauses(Path dir, String causes, boolean inLab, Invocation invocation) {
         String console = UpConsole.line(dir, Terminal.isInteractive(invocation));
         CommandName name = CommandName.of(invocation.env());
-        invocation.out().print(ReadyText.notReady(dir, causes, console, inLab, ShellSyntax.current(), name));
+        invocation
+                .out()
+                .print(
+                        ReadyText.notReady(
+                                dir, causes, console, inLab, ShellSyntax.current(), name));
         invocation.out().flush();
     }
 

@@ -4,6 +4,8 @@ import io.jarnetes.apiserver.server.admission.MissingAddons;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.directory.ExtraArgs;
+import io.jarnetes.launcher.directory.MemberFile;
+import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.WorkerFiles;
@@ -13,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -25,6 +28,8 @@ public final class CommandLines {
     public static final String POD_RANGE = "10.200.0.0/16";
     public static final String SERVICE_RANGE = "10.0.0.0/24";
     public static final String DNS_ADDRESS = "10.0.0.10";
+    public static final String NEW_CLUSTER = "--initial-cluster-state=new";
+    public static final String EXISTING_CLUSTER = "--initial-cluster-state=existing";
 
     private static final String SERVICE_RANGE_FLAG = "--service-cluster-ip-range=" + SERVICE_RANGE;
     private static final String PLAIN_LOOPBACK = "--permit-plain-loopback";
@@ -40,7 +45,7 @@ public final class CommandLines {
     private final BindAddress bind;
     private final BindAddress apiserverBind;
     private final WorkerLines workers;
-    private final Ports ports;
+    private volatile Ports ports;
     private final Path dir;
     private final Path pki;
     private final String identity;
@@ -59,7 +64,7 @@ public final class CommandLines {
     /** The lines of the control plane that was last started on a data directory. */
     public static CommandLines ofLastStart(Path dir, Remembered remembered) {
         UpOptions options = remembered.lastStart();
-        Ports ports = Ports.plan(options, remembered.peerPorts());
+        Ports ports = Ports.plan(options, remembered.slots());
         return new CommandLines(options, ports, dir, remembered.identity());
     }
 
@@ -85,22 +90,47 @@ public final class CommandLines {
 
     /** etcd's members. They can change while the cluster runs, and their names may have gaps. */
     public List<Member> members() {
-        return IntStream.range(0, options.members())
-                .mapToObj(i ->
-                        new Member(
-                                "etcd-" + (i + 1),
-                                dir.resolve("etcd-" + (i + 1)),
-                                etcdEndpoints().get(i),
-                                peerUrls().get(i)))
-                .toList();
+        return ports.members().stream().filter(MemberSlot::isMember).map(this::member).toList();
+    }
+
+    public Member member(MemberSlot slot) {
+        return new Member(
+                slot.name(),
+                dir.resolve(slot.name()),
+                url(bind.local(), slot.clientPort()),
+                peerUrl(slot.peerPort()));
+    }
+
+    /** Empty if no member has ever had this name. */
+    public Optional<MemberSlot> slot(String name) {
+        return ports.members().stream().filter(slot -> slot.name().equals(name)).findFirst();
+    }
+
+    public boolean isMember(String name) {
+        return slot(name).filter(MemberSlot::isMember).isPresent();
+    }
+
+    public boolean isLearner(String name) {
+        return slot(name).filter(slot -> slot.role() == MemberSlot.Role.LEARNER).isPresent();
+    }
+
+    public Ports ports() {
+        return ports;
+    }
+
+    /** Builds all later lines for these members. */
+    public synchronized void use(List<MemberSlot> members) {
+        ports = ports.withMembers(members);
+    }
+
+    public Line line(MemberSlot slot) {
+        return new Line(slot.name(), "etcd", extra("etcd").over(etcd(slot)));
     }
 
     /** All components, ordered so that each comes after those that it depends on. */
     public List<Line> all() {
         List<Line> lines = new ArrayList<>();
-        for (int member = 1; member <= options.members(); member++) {
-            lines.add(new Line("etcd-" + member, "etcd", extra("etcd").over(etcd(member))));
-        }
+        ports.members().stream().filter(MemberSlot::isMember).map(this::line).forEach(lines::add);
         Map<String, String> others =
                 Map.of(
                         ComponentPorts.CONTROLLER_MANAGER_VARIABLE,
@@ -136,9 +166,18 @@ public final class CommandLines {
         return pki;
     }
 
-    /** The client URLs of all members, for programs on this machine. */
+    /**
+     * The client URLs of the voters, for programs on this machine. Learners refuse most requests.
+     */
     public List<String> etcdEndpoints() {
-        return ports.etcdClients().stream().map(port -> url(bind.local(), port)).toList();
+        return members().stream()
+                .filter(member -> !isLearner(member.name()))
+                .map(Member::clientUrl)
+                .toList();
+    }
+
+    public String etcdServersFlag() {
+        return "--etcd-servers=" + String.join(",", etcdEndpoints());
     }
 
     /** The API server's URL for programs on this machine. */
@@ -154,14 +193,14 @@ public final class CommandLines {
         return Hosts.url(options.insecureEtcd() ? "http" : "https", host, port);
     }
 
-    /** The members keep their peer URLs for ever, so these are on loopback. */
-    public List<String> peerUrls() {
-        return ports.etcdPeers().stream().map(port -> url(UpOptions.LOOPBACK, port)).toList();
+    /** Peer URLs are stored in etcd's data, so they are on loopback, which never changes. */
+    public String peerUrl(int port) {
+        return url(UpOptions.LOOPBACK, port);
     }
 
     public String initialCluster() {
-        return IntStream.rangeClosed(1, options.members())
-                .mapToObj(i -> "etcd-" + i + "=" + peerUrls().get(i - 1))
+        return members().stream()
+                .map(member -> member.name() + "=" + member.peerUrl())
                 .collect(Collectors.joining(","));
     }
 
@@ -169,19 +208,19 @@ public final class CommandLines {
         return pki.resolve(name).toString();
     }
 
-    private List<String> etcd(int member) {
-        String client = etcdEndpoints().get(member - 1);
-        String listen = url(bind.text(), ports.etcdClients().get(member - 1));
-        String peer = peerUrls().get(member - 1);
+    private List<String> etcd(MemberSlot slot) {
+        String client = url(bind.local(), slot.clientPort());
+        String listen = url(bind.text(), slot.clientPort());
+        String peer = peerUrl(slot.peerPort());
         List<String> args = new ArrayList<>();
-        args.add("--name=etcd-" + member);
-        args.add("--data-dir=" + dir.resolve("etcd-" + member));
+        args.add("--name=" + slot.name());
+        args.add("--data-dir=" + dir.resolve(slot.name()));
         args.add("--listen-client-urls=" + listen);
         args.add("--advertise-client-urls=" + client);
         args.add("--listen-peer-urls=" + peer);
         args.add("--initial-advertise-peer-urls=" + peer);
         args.add("--initial-cluster=" + initialCluster());
-        args.add("--initial-cluster-state=new");
+        args.add(MemberFile.exists(dir) ? EXISTING_CLUSTER : NEW_CLUSTER);
         args.add("--initial-cluster-token=jarnetes");
         if (options.temporary()) {
             args.add("--unsafe-no-fsync");
@@ -204,7 +243,7 @@ public final class CommandLines {
         List<String> args = new ArrayList<>();
         args.add("--bind-address=" + apiserverBind.text());
         args.add("--secure-port=" + ports.apiserver());
-        args.add("--etcd-servers=" + String.join(",", etcdEndpoints()));
+        args.add(etcdServersFlag());
         if (!options.insecureEtcd()) {
             args.add("--etcd-cafile=" + file("etcd/ca.crt"));
             args.add("--etcd-certfile=" + file("apiserver-etcd-client.crt"));

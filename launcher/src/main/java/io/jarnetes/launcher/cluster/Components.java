@@ -1,19 +1,19 @@
 package io.jarnetes.launcher.cluster;
 
-import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BiPredicate;
-import org.jspecify.annotations.Nullable;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The components of one control plane: starts them, keeps them running, and stops them in order.
@@ -78,6 +78,13 @@ public final class Components implements AutoCloseable {
         }
     }
 
+    /** Stops a member that etcd's cluster no longer has, if one of that name is known. */
+    public synchronized void remove(String name) {
+        if (stop(all, name::equals)) {
+            all.stream().filter(each -> each.name().equals(name)).forEach(Supervised::removed);
+        }
+    }
+
     /**
      * Lets the others go on when a component fails, so that a person can repair it.
      *
@@ -129,7 +136,9 @@ public final class Components implements AutoCloseable {
     }
 
     public synchronized void startAll() {
-        all.forEach(Supervised::startOrFail);
+        all.stream()
+                .filter(each -> each.status().state() != State.REMOVED)
+                .forEach(Supervised::startOrFail);
         launched = true;
         // A usual start has nothing to report.
         if (statuses().stream().anyMatch(status -> !status.lastReason().isEmpty())) {

@@ -7,10 +7,12 @@ import io.jarnetes.etcd.extras.EtcdExtras;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.jarnetes.etcd.server.probe.MemberProbe;
 import io.jarnetes.etcd.server.program.EtcdProgram;
+import io.jarnetes.etcd.storage.membership.RaftCluster;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,16 @@ public final class EtcdMembers implements AutoCloseable {
         return Optional.ofNullable(probes.get(name));
     }
 
+    /** Makes a member known to commands and the console, even if it can't start. */
+    public MemberProbe register(String name) {
+        return probes.computeIfAbsent(name, _ -> new MemberProbe(name, tap));
+    }
+
+    /** For a removed member that has ended: the next one of this name begins without faults. */
+    public void forget(String name) {
+        probes.remove(name);
+    }
+
     /** Ends all pauses, cuts and delays. */
     public void liftFaults() {
         for (MemberProbe probe : probes.values()) {
@@ -47,10 +59,11 @@ public final class EtcdMembers implements AutoCloseable {
     /**
      * The program for the next run of a member.
      *
-     * @param afterRun is called when the member has closed its files
+     * @param listener see {@link MemberProbe#followMembers}
      */
-    public Program program(String name, Runnable afterRun) {
-        MemberProbe probe = probes.computeIfAbsent(name, _ -> new MemberProbe(name, tap));
+    public Program program(String name, ObjLongConsumer<RaftCluster> listener) {
+        MemberProbe probe = register(name);
+        probe.followMembers(listener);
         probe.starting();
         return new Program() {
             @Override
@@ -60,12 +73,7 @@ public final class EtcdMembers implements AutoCloseable {
 
             @Override
             public int run(Invocation invocation) throws Exception {
-                try {
-                    return new EtcdProgram(runtime().probedBy(probe), new EtcdExtras())
-                            .run(invocation);
-                } finally {
-                    afterRun.run();
-                }
+                return new EtcdProgram(runtime().probedBy(probe), new EtcdExtras()).run(invocation);
             }
         };
     }

@@ -10,6 +10,7 @@ import io.jarnetes.etcd.server.probe.MemberProbe;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.FaultFile;
+import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
@@ -107,8 +108,11 @@ public final class MemberFaults implements Probe {
 
     private void change(Runnable work) {
         try {
-            work.run();
-            FaultFile.write(dir, faults());
+            try {
+                work.run();
+            } finally {
+                FaultFile.write(dir, faults());
+            }
         } catch (UserException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         } catch (IOException e) {
@@ -128,7 +132,11 @@ public final class MemberFaults implements Probe {
         List<String> names = all.stream().map(MemberState::name).toList();
         if (!names.contains(name)) {
             boolean forAll = action == MemberAction.STOP || action == MemberAction.START;
-            if (forAll && !name.startsWith("etcd-")) {
+            if (action == MemberAction.START && MemberSlot.isName(name)) {
+                // It may be a new member.
+                return;
+            }
+            if (forAll) {
                 try {
                     switches.check(name);
                     return;

@@ -1,11 +1,11 @@
 package io.jarnetes.launcher.cluster;
 
+import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.directory.ExtraArgs;
-import java.util.regex.Pattern;
-import io.jarnetes.launcher.ComponentStatus.State;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * Decides what becomes of a component that has ended by itself. Our programs have upstream's exit
@@ -13,7 +13,7 @@ import java.util.Locale;
  */
 public final class RestartPolicy {
 
-    private static final String REMOVED = "permanently removed from the cluster";
+    static final String REMOVED = "permanently removed from the cluster";
 
     /** A disk that takes no writes, and damaged data. */
     private static final List<String> PERMANENT =

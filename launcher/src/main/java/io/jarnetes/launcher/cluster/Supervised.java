@@ -1,9 +1,9 @@
 package io.jarnetes.launcher.cluster;
 
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
+import io.jarnetes.launcher.text.UserException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
@@ -95,7 +95,12 @@ final class Supervised {
         Component begun = launch.get();
         run = begun;
         beganNanos = System.nanoTime();
-        set(new ComponentStatus(name, State.RUNNING, restarts, status.lastReason(), null));
+        // A new member inherits only the name of a removed one.
+        set(
+                status.state() == State.REMOVED
+                        ? new ComponentStatus(name, State.RUNNING, 0, "", null)
+                        : new ComponentStatus(
+                                name, State.RUNNING, restarts, status.lastReason(), null));
         begun.ended().whenComplete((exitStatus, failure) -> ended(begun));
     }
 
@@ -130,10 +135,17 @@ final class Supervised {
         if (next == State.WAITING) {
             scheduleRestart(ended);
         } else if (next == State.REMOVED) {
-            set(next, ended.reason(), null);
-            listener.notice(name + " was removed from etcd's cluster, so it isn't restarted");
+            removed();
         } else {
             fail(ended.reason(), ended.exitMessage());
+        }
+    }
+
+    /** Marks a member of etcd that doesn't run as removed from its cluster. */
+    synchronized void removed() {
+        if (status.state() != State.REMOVED) {
+            set(State.REMOVED, "the member has been " + RestartPolicy.REMOVED, null);
+            listener.notice(name + " was removed from etcd's cluster, so it isn't restarted");
         }
     }
 

@@ -2,11 +2,14 @@ package io.jarnetes.launcher.cluster;
 
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
+import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.text.UserException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stops and starts components and single simulated nodes by name. All nodes are one component, so
@@ -16,10 +19,25 @@ public final class Switches {
 
     public static final String NODES = "node";
 
+    /** Finds the members that {@code etcdctl member add} has announced. */
+    public interface NewMembers {
+
+        /**
+         * Makes sure that this name is a member's, and a component's.
+         *
+         * @throws UserException if no member can start under it
+         */
+        void admit(String name);
+
+        /** How to start an added member; empty if there is none. */
+        Optional<String> nameHint();
+    }
+
     private final Components components;
     private final CommandLines lines;
     private final Consumer<String> notices;
     private final Set<String> stoppedNodes = new ConcurrentSkipListSet<>();
+    private volatile @Nullable NewMembers newMembers;
 
     public Switches(Components components, CommandLines lines, Consumer<String> notices) {
         this.components = components;
@@ -27,9 +45,19 @@ public final class Switches {
         this.notices = notices;
     }
 
+    public void admitWith(NewMembers members) {
+        newMembers = members;
+    }
+
     /** The line for a component's next run. */
     public CommandLines.Line current(CommandLines.Line line) {
-        return line.component().equals(NODES) ? lines.nodes(runningNodes()) : line;
+        if (line.component().equals(NODES)) {
+            return lines.nodes(runningNodes());
+        }
+        return lines.all().stream()
+                .filter(now -> now.component().equals(line.component()))
+                .findFirst()
+                .orElse(line);
     }
 
     private List<String> runningNodes() {
@@ -48,14 +76,18 @@ public final class Switches {
         List<String> names = components.statuses().stream().map(ComponentStatus::name).toList();
         if (!names.contains(name) && !isNode(name)) {
             throw new UserException(
-                    "there is no component \"%s\"; the components are %s%s"
+                    "there is no component \"%s\"; the components are %s%s%s"
                             .formatted(
                                     name,
                                     String.join(", ", names),
                                     names.contains(NODES)
                                             ? ", and single nodes up to "
                                                     + lines.nodeNames().getLast()
-                                            : ""));
+                                            : "",
+                                    Optional.ofNullable(newMembers)
+                                            .flatMap(NewMembers::nameHint)
+                                            .map(hint -> "; " + hint)
+                                            .orElse("")));
         }
     }
 
@@ -79,6 +111,10 @@ public final class Switches {
     }
 
     public synchronized void start(String name) {
+        NewMembers members = newMembers;
+        if (members != null && MemberSlot.isName(name)) {
+            members.admit(name);
+        }
         check(name);
         if (isNode(name)) {
             if (nodesAreStopped()) {
@@ -98,14 +134,29 @@ public final class Switches {
 
     /** Starts all that is stopped. What waits for its restart needn't sit out its back-off. */
     public synchronized void startAll() {
-        components.statuses().stream()
-                .filter(status -> status.state() != State.REMOVED)
-                .forEach(status -> start(status.name()));
+        UserException refusal = null;
+        for (ComponentStatus status : components.statuses()) {
+            try {
+                if (!MemberSlot.isName(status.name()) || lines.isMember(status.name())) {
+                    start(status.name());
+                }
+            } catch (UserException e) {
+                // A member that can't start mustn't keep the others stopped.
+                refusal = refusal == null ? e : refusal;
+            }
+        }
+        if (refusal != null) {
+            throw refusal;
+        }
     }
 
     /** Restarts the control plane and the simulated nodes around the work; real workers go on. */
     public synchronized void restartAround(Runnable work) {
         stoppedNodes.clear();
+        lines.ports().members().stream()
+                .filter(MemberSlot::isMember)
+                .map(lines::line)
+                .forEach(components::add);
         components.restart(lines.all().stream().map(CommandLines.Line::component).toList(), work);
     }
 

@@ -12,6 +12,7 @@ import io.jarnetes.console.Source;
 import io.jarnetes.console.StoreViews;
 import io.jarnetes.console.TokenFile;
 import io.jarnetes.console.http.Feature;
+import io.jarnetes.etcd.ctl.reader.ClusterReader;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Logs;
@@ -32,6 +33,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** The console of {@code up}, and the port for the commands that its buttons show. */
 public final class UpConsole {
@@ -56,6 +58,7 @@ public final class UpConsole {
     private final String program;
     private final String container;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    private Consumer<List<String>> onEndpoints = _ -> {};
 
     public UpConsole(Choice choice, boolean inLab, Map<String, String> env) {
         this.choice = choice;
@@ -156,17 +159,25 @@ public final class UpConsole {
         }
     }
 
+    /** Tells the views, if they are open yet, that etcd's members have changed. */
+    public synchronized void useEndpoints(List<String> urls) {
+        if (!urls.isEmpty()) {
+            onEndpoints.accept(urls);
+        }
+    }
+
     /** The views reach etcd as {@code jarnetes registry} does. */
-    private static List<Feature> views(
+    private synchronized List<Feature> views(
             Path dir, List<String> registryFlags, Probe probe, ConsoleConfig config) {
         EtcdAccess found = EtcdAccess.of(dir, Duration.ZERO);
         StoredValues values = found.values();
         ClusterViews cluster = new ClusterViews(found.etcd(), values, probe, config);
-        return List.of(
-                cluster,
-                new StoreViews(
-                        Source.up(found.etcd(), values, registryFlags),
-                        config,
-                        cluster.requests()));
+        Source source = Source.up(found.etcd(), values, registryFlags);
+        onEndpoints =
+                urls -> {
+                    cluster.useEndpoints(urls);
+                    ((ClusterReader) source.store()).useEndpoints(urls);
+                };
+        return List.of(cluster, new StoreViews(source, config, cluster.requests()));
     }
 }

@@ -131,10 +131,14 @@ public final class DataDirectory implements AutoCloseable {
             checkSpace(options.members());
             return;
         }
-        if (remembered.members() != options.members()) {
+        // A container's command keeps the flags of the first start, whatever has changed since.
+        List<Integer> peers =
+                slots().stream().filter(MemberSlot::isMember).map(MemberSlot::peerPort).toList();
+        int members = peers.isEmpty() ? remembered.members() : peers.size();
+        if (options.members() != remembered.members() && options.members() != members) {
             throw new UserException(
-                    "%s holds a cluster of %s members, and --members is %d; change members with etcdctl, or choose another --data-dir"
-                            .formatted(dir, remembered.members(), options.members()));
+                    "%s holds a cluster of %s members, and --members is %d; leave the flag out and change members with `etcdctl member` and `jarnetes member start`, or choose another --data-dir"
+                            .formatted(dir, members, options.members()));
         }
         boolean insecure = remembered.insecureEtcd();
         if (insecure != options.insecureEtcd()) {
@@ -148,11 +152,11 @@ public final class DataDirectory implements AutoCloseable {
         List<Integer> asked = options.etcdPeerPorts();
         if (!asked.isEmpty()
                 && !asked.equals(UpOptions.peerPorts(options.members()))
-                && !asked.equals(peerPorts())) {
+                && !asked.equals(remembered.peerPorts())
+                && !asked.equals(peers)) {
             throw new UserException(
                     "%s holds a cluster whose members keep the peer ports %s, and --etcd-peer-ports is %s; leave the flag out, or choose another --data-dir"
-                            .formatted(
-                                    dir, Remembered.commas(peerPorts()), Remembered.commas(asked)));
+                            .formatted(dir, Remembered.commas(peers), Remembered.commas(asked)));
         }
     }
 
@@ -203,9 +207,9 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** The peer ports of an earlier start; empty for the first one. */
-    public List<Integer> peerPorts() {
-        return remembered.peerPorts();
+    /** The members of an earlier start; empty for the first one. */
+    public List<MemberSlot> slots() {
+        return remembered.slots();
     }
 
     /** The identity that holds the leader leases. */
@@ -253,6 +257,13 @@ public final class DataDirectory implements AutoCloseable {
             PrivateFile.write(file, text);
         } catch (IOException e) {
             throw new UserException(file + " can't be written: " + Sentence.of(e), e);
+        }
+    }
+
+    /** Like {@link #writeEnv}, but only if commands have been given the variables already. */
+    public synchronized void updateEnv(String text) {
+        if (ready || Files.exists(unreadyEnvFile(dir))) {
+            writeEnv(text);
         }
     }
 

@@ -105,7 +105,9 @@ final class LockHolder {
         Duration limit = Load.stretch(ANSWER_LIMIT);
         String apiserver = url(last.apiserverBindAddress(), last.apiserverPort());
         return answers(() -> ApiProbe.administrator(apiserver, pki, limit))
-                || last.etcdClientPorts().stream()
+                || Remembered.read(dir).slots().stream()
+                        .filter(MemberSlot::isMember)
+                        .map(MemberSlot::clientPort)
                         .map(port -> url(last.bindAddress(), port))
                         .anyMatch(url -> answers(() -> ApiProbe.member(url, pki, limit)));
     }

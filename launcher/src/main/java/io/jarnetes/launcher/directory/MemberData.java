@@ -14,15 +14,19 @@ import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.membership.MemberJson;
 import io.jarnetes.etcd.storage.mvcc.kv.Revision;
 import io.jarnetes.etcd.storage.wal.Wal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What the folder of a stopped member says about its cluster. Only a few pages are read.
@@ -30,7 +34,7 @@ import java.util.Optional;
  * @param revision that of its last write; 0 if there is none
  * @param writes hashes of its oldest and newest writes
  * @param restored whether its data began as a snapshot that its WAL can't replay to others
- * @param members its cluster, if it was restored and hasn't run since; else empty
+ * @param list the members in its database
  */
 public record MemberData(
         String name,
@@ -39,7 +43,7 @@ public record MemberData(
         long revision,
         Map<Revision, Integer> writes,
         boolean restored,
-        List<Member> members) {
+        MemberList list) {
 
     private static final int SAMPLE = 64;
     private static final Options READING =
@@ -55,6 +59,19 @@ public record MemberData(
         return Wal.exists(Disk.real(), wal(folder));
     }
 
+    /** Whether a WAL or a database is left, which a new member would take for its own. */
+    public static boolean hasFiles(Path folder) {
+        // A member that was killed while it joined leaves a database that has applied nothing.
+        if (exists(folder) || !Files.exists(database(folder))) {
+            return exists(folder);
+        }
+        try (Db db = Db.open(Disk.real(), database(folder), READING)) {
+            return db.view(tx -> tx.bucket(Bucket.META.diskNameBytes()) != null && index(tx) > 0);
+        } catch (RuntimeException e) {
+            return true;
+        }
+    }
+
     /** Whether a running member has the database that lies in this folder. */
     public static boolean isInUse(Path folder) {
         try (Db _ = Db.open(Disk.real(), database(folder), READING)) {
@@ -66,18 +83,23 @@ public record MemberData(
 
     /** Empty if the data is missing, in use or damaged. Members report the last two themselves. */
     public static Optional<MemberData> read(Path folder) {
+        return read(String.valueOf(folder.getFileName()), folder);
+    }
+
+    /** The same, for a folder that may have another name than its member. */
+    public static Optional<MemberData> read(String name, Path folder) {
         if (!Files.exists(database(folder))) {
             return Optional.empty();
         }
         try (Db db = Db.open(Disk.real(), database(folder), READING)) {
             MemberIdentity ids = MemberIdentity.read(wal(folder));
-            return Optional.of(db.view(tx -> read(folder, ids, tx)));
+            return Optional.of(db.view(tx -> read(name, folder, ids, tx)));
         } catch (RuntimeException e) {
             return Optional.empty();
         }
     }
 
-    private static MemberData read(Path folder, MemberIdentity ids, Tx tx) {
+    private static MemberData read(String name, Path folder, MemberIdentity ids, Tx tx) {
         Map<Revision, Integer> writes = new HashMap<>();
         Cursor keys = cursor(tx, Bucket.KEY);
         for (int i = 0; i < SAMPLE && (i == 0 ? keys.first() : keys.next()); i++) {
@@ -88,37 +110,56 @@ public record MemberData(
         }
         boolean restored =
                 Disk.real().list(folder.resolve("member/snap")).stream()
-                        .anyMatch(name -> name.matches(RESTORE_SNAP));
+                        .anyMatch(file -> file.matches(RESTORE_SNAP));
         return new MemberData(
-                String.valueOf(folder.getFileName()),
+                name,
                 ids.clusterId(),
                 ids.memberId(),
                 writes.keySet().stream().mapToLong(Revision::main).max().orElse(0),
                 writes,
                 restored,
-                restored ? untouchedMembers(tx) : List.of());
+                readList(ids, tx));
     }
 
-    /** A restore leaves one applied entry for each member, and any run adds more. */
-    private static List<Member> untouchedMembers(Tx tx) {
+    private static MemberList readList(MemberIdentity ids, Tx tx) {
         List<Member> members = new ArrayList<>();
         Cursor stored = cursor(tx, Bucket.MEMBERS);
         for (boolean on = stored.first(); on; on = stored.next()) {
             members.add(MemberJson.decode(stored.valueBytes()));
         }
+        Set<Long> removed = new HashSet<>();
+        Cursor gone = cursor(tx, Bucket.MEMBERS_REMOVED);
+        for (boolean on = gone.first(); on; on = gone.next()) {
+            removed.add(
+                    Long.parseUnsignedLong(
+                            new String(gone.keyBytes(), StandardCharsets.US_ASCII), 16));
+        }
+        return new MemberList(ids.clusterId(), index(tx), members, removed);
+    }
+
+    private static long index(Tx tx) {
         Cursor meta = cursor(tx, Bucket.META);
-        boolean ran =
-                meta.seek(Meta.key(Meta.CONSISTENT_INDEX))
-                        && Meta.number(meta.valueBytes()) > members.size();
-        return ran ? List.of() : members;
+        byte[] key = Meta.key(Meta.CONSISTENT_INDEX);
+        return meta.seek(key) && Arrays.equals(meta.keyBytes(), key)
+                ? Meta.number(meta.valueBytes())
+                : 0;
+    }
+
+    /** The list of the member that has applied most. */
+    public static MemberList newestList(List<MemberData> all) {
+        return all.stream()
+                .map(MemberData::list)
+                .max(Comparator.comparingLong(MemberList::index))
+                .orElse(MemberList.NONE);
     }
 
     private static Cursor cursor(Tx tx, Bucket bucket) {
         return Optional.ofNullable(tx.bucket(bucket.diskNameBytes())).orElseThrow().cursor();
     }
 
+    /** A restore leaves one applied entry for each member, and any run adds more. */
     public boolean justRestored() {
-        return !members.isEmpty();
+        return restored && !list.isEmpty() && list.index() <= list.members().size();
     }
 
     /** Whether both have the same history, so that the one that is behind can catch up. */
@@ -146,11 +187,11 @@ public record MemberData(
                 && BUMP.equals(writes.get(new Revision(revision, 0)));
     }
 
-    private static Path wal(Path folder) {
+    public static Path wal(Path folder) {
         return folder.resolve("member/wal");
     }
 
-    private static Path database(Path folder) {
+    public static Path database(Path folder) {
         return folder.resolve("member/snap/db");
     }
 }

@@ -12,50 +12,102 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /**
  * The ports of one control plane.
  *
  * @param apiserver the port of the API server
- * @param etcdClients one for each member
- * @param etcdPeers one for each member
+ * @param members ordered by number, including removed ones
  * @param controllerManager the port for health and metrics
  * @param scheduler the port for health and metrics
  */
-public record Ports(
-        int apiserver,
-        List<Integer> etcdClients,
-        List<Integer> etcdPeers,
-        int controllerManager,
-        int scheduler) {
+public record Ports(int apiserver, List<MemberSlot> members, int controllerManager, int scheduler) {
 
     public Ports {
-        etcdClients = List.copyOf(etcdClients);
-        etcdPeers = List.copyOf(etcdPeers);
+        members = List.copyOf(members);
+    }
+
+    public Ports withMembers(List<MemberSlot> others) {
+        return new Ports(apiserver, others, controllerManager, scheduler);
+    }
+
+    /** Whether a component has this port, running or not. */
+    public boolean has(int port) {
+        return List.of(apiserver, controllerManager, scheduler).contains(port)
+                || members.stream()
+                        .filter(MemberSlot::isMember)
+                        .anyMatch(slot -> slot.clientPort() == port || slot.peerPort() == port);
+    }
+
+    /**
+     * The client ports for a member that was added, best first. The usual ones are those that a
+     * lab's tools shell forwards.
+     *
+     * @param before the port that this name has had; 0 for none
+     */
+    public static List<Integer> clientPortsFor(UpOptions options, int number, int before) {
+        List<Integer> known = new ArrayList<>(options.etcdClientPorts());
+        if (!known.isEmpty()) {
+            UpOptions.usual(options.dataDir())
+                    .withMembers(UpOptions.MOST_MEMBERS)
+                    .etcdClientPorts()
+                    .stream()
+                    .skip(known.size())
+                    .forEach(known::add);
+        }
+        return Stream.of(Stream.of(before), known.stream().skip(number - 1L), known.stream())
+                .flatMap(ports -> ports)
+                .filter(port -> port != 0)
+                .toList();
+    }
+
+    /** The first of the wanted ports that is free and not reserved, or else any such port. */
+    public static int firstFree(String address, List<Integer> wanted, IntPredicate reserved) {
+        for (int port : wanted) {
+            if (!reserved.test(port) && isFree(address, port)) {
+                return port;
+            }
+        }
+        try {
+            int port;
+            do {
+                port = FreePorts.take(1).getFirst();
+            } while (reserved.test(port));
+            return port;
+        } catch (IOException e) {
+            throw new UserException("no port is free for a member of etcd", e);
+        }
+    }
+
+    public static boolean isFree(String address, int port) {
+        try (Chooser chooser = new Chooser(true)) {
+            return chooser.take("etcd", BindAddress.of(address).address(), port, "") == port;
+        } catch (UserException | IllegalArgumentException e) {
+            return false;
+        }
     }
 
     /**
      * Chooses the requested ports, and free ones for 0 or where none is requested.
      *
-     * @param kept the peer ports of an earlier start, which members keep for ever; empty for the
-     *     first start
+     * @param kept the members of an earlier start, which keep their peer ports; empty for the first
+     *     start
      * @throws UserException naming the first port that can't be taken
      */
-    public static Ports choose(UpOptions options, List<Integer> kept) {
+    public static Ports choose(UpOptions options, List<MemberSlot> kept) {
         BindAddress.of(options.bindAddress()).requireUsable();
         return choose(options, kept, true);
     }
 
     /** Chooses ports without checking whether the requested ones are free. */
-    public static Ports plan(UpOptions options, List<Integer> kept) {
+    public static Ports plan(UpOptions options, List<MemberSlot> kept) {
         return choose(options, kept, false);
     }
 
-    private static Ports choose(UpOptions options, List<Integer> kept, boolean check) {
+    private static Ports choose(UpOptions options, List<MemberSlot> kept, boolean check) {
         try (Chooser chooser = new Chooser(check)) {
-            List<Integer> peers = kept.isEmpty() ? options.etcdPeerPorts() : kept;
-            String peersFlag = kept.isEmpty() ? "--etcd-peer-ports" : Chooser.KEPT;
-            InetAddress bind = BindAddress.of(options.bindAddress()).address();
             InetAddress loopback = InetAddress.getLoopbackAddress();
             // Components that don't run mustn't need their usual ports.
             boolean apiOnly = options.components().apiOnly();
@@ -65,13 +117,9 @@ public record Ports(
                             BindAddress.of(options.apiserverBindAddress()).address(),
                             options.apiserverPort(),
                             "--apiserver-port"),
-                    chooser.takeAll(
-                            "etcd clients",
-                            bind,
-                            options.etcdClientPorts(),
-                            options.members(),
-                            "--etcd-client-ports"),
-                    chooser.takeAll("etcd peers", loopback, peers, options.members(), peersFlag),
+                    kept.isEmpty()
+                            ? chooser.firstMembers(options)
+                            : chooser.keptMembers(options, kept),
                     chooser.take(
                             "kube-controller-manager",
                             loopback,
@@ -87,6 +135,9 @@ public record Ports(
 
         /** Stands for the flag's name if the port comes from the data directory. */
         static final String KEPT = "kept";
+
+        private static final String CLIENTS_FLAG = "--etcd-client-ports";
+        private static final String PEERS_FLAG = "--etcd-peer-ports";
 
         private final boolean check;
         private final List<ServerSocket> held = new ArrayList<>();
@@ -132,18 +183,69 @@ public record Ports(
                     };
         }
 
-        List<Integer> takeAll(
-                String what, InetAddress address, List<Integer> asked, int number, String flag) {
-            if (!asked.isEmpty() && asked.size() < number) {
+        List<MemberSlot> firstMembers(UpOptions options) {
+            List<Integer> peers = enough(options.etcdPeerPorts(), options, PEERS_FLAG);
+            List<MemberSlot> slots = new ArrayList<>();
+            for (int number = 1; number <= options.members(); number++) {
+                int client = takeClient(options, askedClient(options, number));
+                int peer = takePeer(peers.isEmpty() ? 0 : peers.get(number - 1), PEERS_FLAG);
+                slots.add(new MemberSlot(number, client, peer, MemberSlot.Role.VOTER));
+            }
+            return slots;
+        }
+
+        List<MemberSlot> keptMembers(UpOptions options, List<MemberSlot> kept) {
+            kept.stream()
+                    .filter(MemberSlot::isMember)
+                    .forEach(slot -> takePeer(slot.peerPort(), KEPT));
+            List<MemberSlot> slots = new ArrayList<>();
+            for (MemberSlot slot : kept) {
+                int client = askedClient(options, slot.number());
+                if (!options.etcdClientPorts().isEmpty()
+                        && slot.number() > options.etcdClientPorts().size()) {
+                    client =
+                            check && slot.isMember()
+                                    ? firstFree(
+                                            options.bindAddress(),
+                                            clientPortsFor(
+                                                    options, slot.number(), slot.clientPort()),
+                                            taken::contains)
+                                    : slot.clientPort();
+                }
+                slots.add(
+                        new MemberSlot(
+                                slot.number(),
+                                slot.isMember() ? takeClient(options, client) : client,
+                                slot.peerPort(),
+                                slot.role()));
+            }
+            return slots;
+        }
+
+        private static int askedClient(UpOptions options, int number) {
+            List<Integer> asked = enough(options.etcdClientPorts(), options, CLIENTS_FLAG);
+            return number <= asked.size() ? asked.get(number - 1) : 0;
+        }
+
+        private int takeClient(UpOptions options, int port) {
+            return take(
+                    "etcd clients",
+                    BindAddress.of(options.bindAddress()).address(),
+                    port,
+                    CLIENTS_FLAG);
+        }
+
+        private int takePeer(int port, String flag) {
+            return take("etcd peers", InetAddress.getLoopbackAddress(), port, flag);
+        }
+
+        private static List<Integer> enough(List<Integer> asked, UpOptions options, String flag) {
+            if (!asked.isEmpty() && asked.size() < options.members()) {
                 throw new UserException(
                         "%s has %d ports, but needs %d, one for each member of etcd"
-                                .formatted(flag, asked.size(), number));
+                                .formatted(flag, asked.size(), options.members()));
             }
-            List<Integer> ports = new ArrayList<>();
-            for (int i = 0; i < number; i++) {
-                ports.add(take(what, address, asked.isEmpty() ? 0 : asked.get(i), flag));
-            }
-            return ports;
+            return asked;
         }
 
         @Override

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -84,6 +85,7 @@ public final class Remembered {
         return exists;
     }
 
+    /** How many members the cluster began with. */
     public int members() {
         return number(MEMBERS, UpOptions.MEMBERS);
     }
@@ -92,7 +94,38 @@ public final class Remembered {
         return Boolean.parseBoolean(values.getProperty(INSECURE));
     }
 
-    /** The peer ports of an earlier start; empty before the first one. */
+    /** etcd's present and removed members; empty before the first start. */
+    public List<MemberSlot> slots() {
+        List<MemberSlot> changed = MemberFile.slots(dir);
+        if (!changed.isEmpty()) {
+            return changed;
+        }
+        List<Integer> clients = clientPorts();
+        List<Integer> peers = peerPorts();
+        return IntStream.range(0, peers.size())
+                .mapToObj(i ->
+                        new MemberSlot(
+                                i + 1,
+                                i < clients.size() ? clients.get(i) : 0,
+                                peers.get(i),
+                                MemberSlot.Role.VOTER))
+                .toList();
+    }
+
+    /** The client ports of the names that the cluster began with. */
+    private List<Integer> clientPorts() {
+        List<MemberSlot> changed = MemberFile.slots(dir);
+        List<Integer> ports = changed.isEmpty() ? ports(CLIENT_PORTS) : firstClientPorts(changed);
+        return ports.isEmpty()
+                ? UpOptions.usual(dir).withMembers(members()).etcdClientPorts()
+                : ports;
+    }
+
+    private List<Integer> firstClientPorts(List<MemberSlot> slots) {
+        return slots.stream().limit(members()).map(MemberSlot::clientPort).toList();
+    }
+
+    /** The peer ports that the cluster began with; empty before the first start. */
     public List<Integer> peerPorts() {
         return ports(PEER_PORTS);
     }
@@ -148,7 +181,7 @@ public final class Remembered {
                 number(NODES, usual.nodes()),
                 values.getProperty(BIND_ADDRESS, usual.bindAddress()),
                 number(APISERVER_PORT, usual.apiserverPort()),
-                ports(CLIENT_PORTS).isEmpty() ? usual.etcdClientPorts() : ports(CLIENT_PORTS),
+                clientPorts(),
                 peerPorts().isEmpty() ? usual.etcdPeerPorts() : peerPorts(),
                 number(CONTROLLER_MANAGER_PORT, usual.controllerManagerPort()),
                 number(SCHEDULER_PORT, usual.schedulerPort()),
@@ -241,15 +274,19 @@ public final class Remembered {
 
     /** Records a start on these ports. */
     void write(UpOptions options, Ports ports, String host) throws IOException {
-        values.setProperty(MEMBERS, String.valueOf(options.members()));
+        if (MemberFile.exists(dir)) {
+            MemberFile.write(dir, ports.members());
+        }
+        values.putIfAbsent(MEMBERS, String.valueOf(options.members()));
         values.setProperty(INSECURE, String.valueOf(options.insecureEtcd()));
-        values.setProperty(PEER_PORTS, commas(ports.etcdPeers()));
+        values.putIfAbsent(
+                PEER_PORTS, commas(ports.members().stream().map(MemberSlot::peerPort).toList()));
         values.putIfAbsent(IDENTITY, newIdentity(host));
         values.setProperty(NODES, String.valueOf(options.nodes()));
         values.setProperty(BIND_ADDRESS, options.bindAddress());
         values.setProperty(SANS, String.join(",", options.sans()));
         values.setProperty(APISERVER_PORT, String.valueOf(ports.apiserver()));
-        values.setProperty(CLIENT_PORTS, commas(ports.etcdClients()));
+        values.setProperty(CLIENT_PORTS, commas(firstClientPorts(ports.members())));
         values.setProperty(CONTROLLER_MANAGER_PORT, String.valueOf(ports.controllerManager()));
         values.setProperty(SCHEDULER_PORT, String.valueOf(ports.scheduler()));
         values.setProperty(MEDIA_TYPE, options.storageMediaType());

@@ -25,6 +25,11 @@ public final class Swap {
     public static final String KEYS = "encryption-config.yaml";
     public static final String OLD = "before-revision-";
 
+    /**
+     * Ends the name of an empty file in {@link #NEW}, for a folder that leaves without a successor.
+     */
+    public static final String GONE = ".gone";
+
     /** How many restores keep the data that they have replaced. */
     public static final int KEPT = 2;
 
@@ -99,10 +104,16 @@ public final class Swap {
                 move(fresh.resolve(name), dir.resolve("pki"));
                 continue;
             }
-            if (disk.exists(dir.resolve(name))) {
-                move(dir.resolve(name), old);
+            Path before = dir.resolve(name.replace(GONE, ""));
+            if (disk.exists(before)) {
+                move(before, old);
             }
-            move(fresh.resolve(name), dir);
+            if (name.endsWith(GONE)) {
+                disk.delete(fresh.resolve(name));
+                disk.syncDirectory(fresh);
+            } else {
+                move(fresh.resolve(name), dir);
+            }
         }
         if (disk.list(old).isEmpty()) {
             disk.delete(old);

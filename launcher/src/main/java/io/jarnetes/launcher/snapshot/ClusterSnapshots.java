@@ -18,6 +18,7 @@ import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -61,12 +62,8 @@ public final class ClusterSnapshots {
 
     /** Returns the saved revision. */
     public long save(Path file, Instant now) {
-        if (!runs) {
-            new OneCluster(dir, lines.peerUrls()).checkAll();
-        }
         try (TemporaryFolder folder = new TemporaryFolder(invocation.env());
-                Backup backup =
-                        DataDirectory.openBackup(runs ? download(folder) : dir, invocation);
+                Backup backup = DataDirectory.openBackup(source(folder), invocation);
                 Steps steps = new Steps(invocation)) {
             steps.begin("Writing " + file);
             long revision = backup.store().position().revision();
@@ -74,7 +71,7 @@ public final class ClusterSnapshots {
                     new Settings(
                             now.truncatedTo(ChronoUnit.SECONDS),
                             revision,
-                            options.members(),
+                            lines.members().size(),
                             options.nodes(),
                             options.workers().enabled(),
                             remembered.identity());
@@ -83,6 +80,25 @@ public final class ClusterSnapshots {
         } catch (IOException e) {
             throw new UserException(file + " can't be written: " + Sentence.of(e), e);
         }
+    }
+
+    private Path source(TemporaryFolder folder) throws IOException {
+        // A member whose folder was deleted or replaced may still serve its data.
+        if (runs) {
+            try {
+                return download(folder);
+            } catch (UserException e) {
+                if (invocation.stop().isDone()) {
+                    throw e;
+                }
+                invocation
+                        .err()
+                        .println(
+                                "Warning: reading the members' folders, because etcd gives no snapshot: "
+                                        + Sentence.of(e));
+            }
+        }
+        return Survivors.newest(dir, lines.members(), folder, invocation.err());
     }
 
     private Path download(TemporaryFolder folder) {
@@ -144,6 +160,7 @@ public final class ClusterSnapshots {
                 }
                 boolean others = needed != null && !EncryptionKeys.same(needed, keys.usual());
                 revision = saved.stage(staging, dir, highestRevision(), others ? needed : null);
+                saved.clearedAlarms().ifPresent(invocation.out()::println);
                 if (others) {
                     formerKeys = keys.keepUsual();
                 }
@@ -161,7 +178,7 @@ public final class ClusterSnapshots {
     }
 
     private Stream<Path> members() {
-        return OneCluster.names(options.members()).stream().map(dir::resolve);
+        return lines.members().stream().map(CommandLines.Member::folder);
     }
 
     /** Members may be lost or broken, so earlier restores count too. */
@@ -171,9 +188,18 @@ public final class ClusterSnapshots {
                                 .flatMap(member -> MemberData.read(member).stream())
                                 .map(MemberData::revision),
                         new Swap(dir).replaced().stream().map(Swap::revision),
-                        Stream.of(runs ? HealthCheck.of(dir, remembered).revision() : 0))
+                        Stream.of(runs ? servedRevision() : 0))
                 .flatMap(revisions -> revisions)
                 .reduce(0L, Math::max);
+    }
+
+    private long servedRevision() {
+        try {
+            return HealthCheck.of(dir, remembered).revision();
+        } catch (UserException | IllegalStateException | TlsException e) {
+            // Damaged certificates mustn't prevent a restore, whose margin covers unknown writes.
+            return 0;
+        }
     }
 
     private void report(Path source, long revision, Optional<Path> formerKeys) {

@@ -1,18 +1,23 @@
 package io.jarnetes.launcher.snapshot;
 
 import io.jarnetes.etcd.storage.membership.Member;
+import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.MemberData;
+import io.jarnetes.launcher.directory.MemberFile;
+import io.jarnetes.launcher.directory.MemberList;
 import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Keeps members from starting on data that doesn't form one cluster. Each would be healthy by
@@ -22,32 +27,23 @@ import java.util.stream.IntStream;
 public final class OneCluster {
 
     private final Path dir;
-    private final List<String> peerUrls;
-    private final List<String> names;
+    private final Supplier<List<CommandLines.Member>> members;
 
     /** What each member had when it was last known to belong. */
     private final Map<String, MemberData> known = new HashMap<>();
 
     /** Those that were allowed to start without data. */
-    private final List<String> empty = new ArrayList<>();
+    private final Set<String> empty = new HashSet<>();
 
-    /**
-     * @param peerUrls where each member listens for the others
-     */
-    public OneCluster(Path dir, List<String> peerUrls) {
+    public OneCluster(Path dir, Supplier<List<CommandLines.Member>> members) {
         this.dir = dir;
-        this.peerUrls = peerUrls;
-        this.names = names(peerUrls.size());
-    }
-
-    public static List<String> names(int members) {
-        return IntStream.rangeClosed(1, members).mapToObj(member -> "etcd-" + member).toList();
+        this.members = members;
     }
 
     /** Whether any member has data, or gets it when a restore is finished. */
-    public static boolean hasData(Path dir, int members) {
+    public static boolean hasData(Path dir) {
         return new Swap(dir).isPending()
-                || names(members).stream().map(dir::resolve).anyMatch(MemberData::exists);
+                || MemberFile.folders(dir).stream().anyMatch(MemberData::exists);
     }
 
     /** Says that the members don't belong together, why, and how to restore them. */
@@ -62,37 +58,108 @@ public final class OneCluster {
     /**
      * Checks all members while none runs.
      *
+     * @return the data that could be read, except that of members which the others have removed
      * @throws UserException if they don't form one cluster
      */
-    public synchronized void checkAll() {
-        List<MemberData> all = new ArrayList<>();
-        List<String> missing = new ArrayList<>();
-        for (String name : names) {
-            if (MemberData.exists(dir.resolve(name))) {
-                MemberData.read(dir.resolve(name)).ifPresent(all::add);
-            } else {
-                missing.add(name);
-            }
-        }
+    public synchronized List<MemberData> checkAll() {
+        List<MemberData> all = read();
+        requireAgreement(all);
+        checkMissing(all);
+        all.stream().filter(MemberData::justRestored).forEach(this::checkUrls);
+        empty.clear();
+        known.clear();
+        all.forEach(member -> known.put(member.name(), member));
+        return all;
+    }
+
+    private List<MemberData> read() {
+        List<MemberData> all =
+                members.get().stream()
+                        .filter(member -> MemberData.exists(member.folder()))
+                        .flatMap(member -> MemberData.read(member.name(), member.folder()).stream())
+                        .toList();
+        return all.stream()
+                .filter(data -> all.stream().noneMatch(other -> hasRemoved(other, data)))
+                .toList();
+    }
+
+    private static boolean hasRemoved(MemberData one, MemberData other) {
+        return one.clusterId() == other.clusterId()
+                && one.memberId() != other.memberId()
+                && one.list().removed().contains(other.memberId());
+    }
+
+    /**
+     * The members that agree with most of those whose data can be read. None may be running.
+     *
+     * @throws UserException if there is data, but no such majority
+     */
+    public List<CommandLines.Member> majority() {
+        List<MemberData> all = read();
+        List<MemberData> most =
+                all.stream()
+                        .filter(one ->
+                                2
+                                                * all.stream()
+                                                        .filter(other ->
+                                                                one.clusterId() == other.clusterId()
+                                                                        && one.sharesHistoryWith(
+                                                                                other))
+                                                        .count()
+                                        > all.size())
+                        .toList();
+        requireAgreement(most.isEmpty() ? all : most);
+        List<String> names = most.stream().map(MemberData::name).toList();
+        return members.get().stream().filter(member -> names.contains(member.name())).toList();
+    }
+
+    private void requireAgreement(List<MemberData> all) {
         for (int i = 0; i < all.size(); i++) {
             for (MemberData other : all.subList(i + 1, all.size())) {
                 compare(all.get(i), other);
             }
         }
-        // An empty member can catch up only from a majority whose log begins at the very start.
-        boolean hasKeys = all.stream().anyMatch(member -> member.revision() > 0);
-        boolean catchUp =
-                2 * missing.size() < names.size() && all.stream().noneMatch(MemberData::restored);
-        if (hasKeys && !missing.isEmpty() && !catchUp) {
-            throw refusal(
-                    "%s has data, but none is in %s"
-                            .formatted(all.getFirst().name(), String.join(" and ", missing)));
+    }
+
+    /** A majority can replace members that have lost their data. Anything else needs a restore. */
+    private void checkMissing(List<MemberData> all) {
+        List<String> missing =
+                members.get().stream()
+                        .filter(member -> !MemberData.exists(member.folder()))
+                        .map(CommandLines.Member::name)
+                        .toList();
+        if (missing.isEmpty()) {
+            return;
         }
-        all.stream().filter(MemberData::justRestored).forEach(this::checkUrls);
-        empty.clear();
-        empty.addAll(missing);
-        known.clear();
-        all.forEach(member -> known.put(member.name(), member));
+        MemberList list = MemberData.newestList(all);
+        long lost = list.voters().stream().filter(voter -> missing.contains(voter.name())).count();
+        boolean replaceable =
+                2 * lost < list.voters().size() && all.stream().noneMatch(MemberData::justRestored);
+        // If nothing names the members, the empty ones would begin a second cluster beside the data
+        // of a damaged or removed one.
+        Optional<String> other =
+                list.isEmpty()
+                        ? Stream.concat(
+                                        members.get().stream().map(CommandLines.Member::folder),
+                                        MemberFile.folders(dir).stream())
+                                .filter(MemberData::hasFiles)
+                                .filter(folder ->
+                                        MemberData.read(folder)
+                                                .filter(data -> data.revision() == 0)
+                                                .isEmpty())
+                                .map(folder -> String.valueOf(folder.getFileName()))
+                                .findFirst()
+                        : all.stream()
+                                .filter(data -> data.revision() > 0)
+                                .map(MemberData::name)
+                                .findFirst();
+        if (other.isPresent() && !replaceable) {
+            throw refusal(
+                    missing.contains(other.get())
+                            ? other.get() + " has its database member/snap/db, but no WAL"
+                            : "%s has data, but none is in %s"
+                                    .formatted(other.get(), String.join(" and ", missing)));
+        }
     }
 
     private void compare(MemberData one, MemberData other) {
@@ -114,46 +181,55 @@ public final class OneCluster {
 
     /** A single member needs no peer URL, so etcdutl's default one will do. */
     private void checkUrls(MemberData data) {
-        if (names.size() == 1 && data.members().size() == 1) {
+        List<CommandLines.Member> ours = members.get();
+        if (ours.size() == 1 && data.list().members().size() == 1) {
             return;
         }
-        String own = peerUrls.get(names.indexOf(data.name()));
+        List<String> own =
+                data.list().withId(data.memberId()).map(Member::peerUrls).orElse(List.of());
         boolean found =
-                data.members().stream()
-                        .filter(member -> member.id() == data.memberId())
-                        .map(Member::peerUrls)
-                        .anyMatch(urls -> urls.contains(own));
-        if (!found || data.members().size() != names.size()) {
+                ours.stream()
+                        .anyMatch(each ->
+                                each.name().equals(data.name()) && own.contains(each.peerUrl()));
+        if (!found || data.list().members().size() != ours.size()) {
             throw refusal(
                     "%s was restored with other peer URLs than %s"
-                            .formatted(data.name(), String.join(",", peerUrls)));
+                            .formatted(
+                                    data.name(),
+                                    String.join(
+                                            ",",
+                                            ours.stream()
+                                                    .map(CommandLines.Member::peerUrl)
+                                                    .toList())));
         }
     }
 
+    /** Forgets the data of a member that starts without any. */
+    public synchronized void expectNew(String name) {
+        known.remove(name);
+        empty.add(name);
+    }
+
     /** Notes the data of a member that has ended, if it had none at its start. */
-    public synchronized void ended(String name) {
-        if (empty.contains(name) && MemberData.exists(dir.resolve(name))) {
-            empty.remove(name);
-            MemberData.read(dir.resolve(name))
+    public synchronized void ended(CommandLines.Member member) {
+        if (MemberData.exists(member.folder()) && empty.remove(member.name())) {
+            MemberData.read(member.name(), member.folder())
                     .filter(data -> !data.restored())
-                    .ifPresent(data -> known.put(name, data));
+                    .ifPresent(data -> known.put(member.name(), data));
         }
     }
 
     /**
-     * Checks a member that is to join others that run.
+     * Checks a member with data that is to join others that run.
      *
-     * @throws UserException if its folder no longer has the data that it had
+     * @throws UserException if its folder has other data than it had
      */
-    public synchronized void checkUnchanged(String name) {
-        if (!MemberData.exists(dir.resolve(name)) && !empty.contains(name)) {
-            throw refusal(name + " has no data");
-        }
-        MemberData before = known.get(name);
-        Optional<MemberData> now = MemberData.read(dir.resolve(name));
+    public synchronized void checkUnchanged(CommandLines.Member member) {
+        MemberData before = known.get(member.name());
+        Optional<MemberData> now = MemberData.read(member.name(), member.folder());
         if (now.isPresent()
                 && !(before == null ? !now.get().restored() : continues(before, now.get()))) {
-            throw refusal("the data of " + name + " was replaced while other members ran");
+            throw refusal("the data of " + member.name() + " was replaced while other members ran");
         }
     }
 

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -69,8 +70,22 @@ public final class SavedCluster implements AutoCloseable {
         return settings == null ? "" : settings.identity();
     }
 
-    /** Gives a data directory whose members have no data yet this cluster's. */
-    public void fill(Path dir) {
+    /** Says which alarms a restore clears; empty if it has none. */
+    Optional<String> clearedAlarms() {
+        List<String> alarms = backup.store().alarms();
+        return alarms.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "cleared the snapshot's alarm %s; etcd raises it again if its cause remains"
+                                .formatted(String.join(" and ", alarms)));
+    }
+
+    /**
+     * Gives a data directory whose members have no data yet this cluster's.
+     *
+     * @return see {@link #clearedAlarms}
+     */
+    public Optional<String> fill(Path dir) {
         EncryptionKeys keys = new EncryptionKeys(dir, Remembered.read(dir));
         Path needed = keys(keys, null, "--kube-apiserver-arg encryption-provider-config=FILE");
         requireUsable(keys, needed, "leave that flag out");
@@ -78,6 +93,7 @@ public final class SavedCluster implements AutoCloseable {
             stage(staging, dir, 0, needed);
             new Swap(dir).run(staging.name());
         }
+        return clearedAlarms();
     }
 
     /**
@@ -96,6 +112,7 @@ public final class SavedCluster implements AutoCloseable {
             return staging.fill(
                     backup.database(),
                     bump,
+                    clearedAlarms().isPresent(),
                     keys,
                     CommandLines.ofLastStart(dir, remembered),
                     invocation);

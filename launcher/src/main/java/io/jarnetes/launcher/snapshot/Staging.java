@@ -3,9 +3,14 @@ package io.jarnetes.launcher.snapshot;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.ctl.etcdutl.EtcdutlProgram;
+import io.jarnetes.etcd.storage.alarm.AlarmStore;
+import io.jarnetes.etcd.storage.backend.Backend;
+import io.jarnetes.etcd.storage.backend.BackendOptions;
+import io.jarnetes.etcd.storage.bbolt.Options;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.directory.MemberData;
+import io.jarnetes.launcher.directory.MemberFile;
 import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Folders;
@@ -75,18 +80,20 @@ public final class Staging implements AutoCloseable {
      * Writes the data of all members.
      *
      * @param bump what to add to the revision
+     * @param alarmed whether the database has alarms, which are cleared
      * @param keys null to leave the cluster's own
      * @return the new revision
      */
     long fill(
             Path database,
             long bump,
+            boolean alarmed,
             @Nullable Path keys,
             CommandLines lines,
             Invocation invocation) {
         Path fresh = dir.resolve(name).resolve(Swap.NEW);
-        List<String> members = OneCluster.names(lines.peerUrls().size());
-        for (int i = 0; i < members.size(); i++) {
+        List<CommandLines.Member> members = lines.members();
+        for (CommandLines.Member member : members) {
             Subprogram.run(
                     new EtcdutlProgram()::run,
                     invocation,
@@ -94,9 +101,9 @@ public final class Staging implements AutoCloseable {
                             "snapshot",
                             "restore",
                             database.toAbsolutePath().toString(),
-                            "--data-dir=" + fresh.resolve(members.get(i)),
-                            "--name=" + members.get(i),
-                            "--initial-advertise-peer-urls=" + lines.peerUrls().get(i),
+                            "--data-dir=" + fresh.resolve(member.name()),
+                            "--name=" + member.name(),
+                            "--initial-advertise-peer-urls=" + member.peerUrl(),
                             "--initial-cluster=" + lines.initialCluster(),
                             // New IDs keep replaced members out of the restored cluster.
                             "--initial-cluster-token=" + name,
@@ -104,11 +111,21 @@ public final class Staging implements AutoCloseable {
                             "--skip-hash-check",
                             "--bump-revision=" + bump,
                             "--mark-compacted"));
+            if (alarmed) {
+                clearAlarms(fresh.resolve(member.name()));
+            }
         }
-        long revision = MemberData.read(fresh.resolve(members.getFirst())).orElseThrow().revision();
+        long revision =
+                MemberData.read(fresh.resolve(members.getFirst().name())).orElseThrow().revision();
         try {
             if (keys != null) {
                 EncryptionKeys.copy(keys, fresh.resolve(EncryptionKeys.FILE));
+            }
+            // The folder of a removed member would seem newer than the restored ones.
+            for (Path folder : MemberFile.folders(dir)) {
+                if (!Files.exists(fresh.resolve(folder.getFileName()))) {
+                    Files.createFile(fresh.resolve(folder.getFileName() + Swap.GONE));
+                }
             }
             Files.createDirectory(fresh.resolveSibling(Swap.OLD + revision));
             Platform.current().syncDirectory(fresh);
@@ -117,6 +134,23 @@ public final class Staging implements AutoCloseable {
             throw unwritable(e);
         }
         return revision;
+    }
+
+    /**
+     * The members that have raised them are gone, and etcd raises them again if they still hold.
+     */
+    private static void clearAlarms(Path folder) {
+        try (Backend backend =
+                Backend.open(
+                        Disk.real(),
+                        MemberData.database(folder),
+                        Options.DEFAULTS,
+                        BackendOptions.defaults())) {
+            AlarmStore alarms = AlarmStore.open(backend);
+            alarms.get(AlarmStore.AlarmType.NONE)
+                    .forEach(alarm -> alarms.deactivate(alarm.memberId(), alarm.type()));
+            backend.commit();
+        }
     }
 
     private void deleteFolders() {

@@ -37,7 +37,7 @@ public record PrintedCommands(List<String> commands, List<String> notes) {
             throw new UserException(
                     "--print-commands: only a start writes the files for real workers; run `jarnetes up` with these flags once, then print the commands");
         }
-        Ports ports = Ports.plan(options, remembered.peerPorts());
+        Ports ports = Ports.plan(options, remembered.slots());
         String identity =
                 remembered.identity().isEmpty()
                         ? Remembered.newIdentity(Platform.current().hostName())

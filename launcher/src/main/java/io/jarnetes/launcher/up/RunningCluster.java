@@ -1,7 +1,5 @@
 package io.jarnetes.launcher.up;
 
-import java.util.function.Consumer;
-import io.jarnetes.launcher.cluster.RestartPolicy;
 import io.jarnetes.apiserver.server.KubeApiserver;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
@@ -16,6 +14,7 @@ import io.jarnetes.launcher.cluster.ComponentRules;
 import io.jarnetes.launcher.cluster.Components;
 import io.jarnetes.launcher.cluster.Controls;
 import io.jarnetes.launcher.cluster.EtcdMembers;
+import io.jarnetes.launcher.cluster.RestartPolicy;
 import io.jarnetes.launcher.cluster.Switches;
 import io.jarnetes.launcher.cluster.UpConsole;
 import io.jarnetes.launcher.directory.DataDirectory;
@@ -23,8 +22,8 @@ import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.StatusFile;
 import io.jarnetes.launcher.directory.Swap;
+import io.jarnetes.launcher.members.MemberStarts;
 import io.jarnetes.launcher.reset.Snapshots;
-import io.jarnetes.launcher.snapshot.OneCluster;
 import io.jarnetes.launcher.snapshot.SavedCluster;
 import io.jarnetes.launcher.snapshot.Staging;
 import io.jarnetes.launcher.text.UserException;
@@ -43,6 +42,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +67,7 @@ public final class RunningCluster implements AutoCloseable {
     private final DockerWorkers workers;
     private final Components components;
     private final Switches switches;
-    private final OneCluster oneCluster;
+    private final MemberStarts starts;
 
     /** Ends shortly after the start. Until then, only what a Deployment needs is running. */
     private final CompletableFuture<Void> headStart = new CompletableFuture<>();
@@ -95,8 +95,17 @@ public final class RunningCluster implements AutoCloseable {
         this.components =
                 new Components(
                         workers.addTo(lines.all()), this::launch, progress::notice, this::record);
-        this.oneCluster = new OneCluster(directory.path(), lines.peerUrls());
+        this.starts =
+                new MemberStarts(
+                        directory.path(),
+                        options,
+                        lines,
+                        components,
+                        members,
+                        progress::notice,
+                        this::publishEndpoints);
         this.switches = new Switches(components, lines, progress::notice);
+        switches.admitWith(starts);
     }
 
     /**
@@ -130,7 +139,7 @@ public final class RunningCluster implements AutoCloseable {
             RunningCluster cluster = place(directory, placed, workers, inLab, progress);
             if (from != null) {
                 try (from) {
-                    from.fill(directory.path());
+                    from.fill(directory.path()).ifPresent(progress::notice);
                 }
                 progress.notice(
                         "copied the saved cluster; certificates and tokens that it has issued aren't valid here");
@@ -179,7 +188,7 @@ public final class RunningCluster implements AutoCloseable {
             DockerWorkers workers,
             boolean inLab,
             Progress progress) {
-        Ports ports = Ports.choose(options, directory.peerPorts());
+        Ports ports = Ports.choose(options, directory.slots());
         directory.remember(options, ports, Platform.current().hostName());
         CommandLines lines =
                 new CommandLines(options, ports, directory.path(), directory.identity());
@@ -190,7 +199,7 @@ public final class RunningCluster implements AutoCloseable {
     private void completeFiles() {
         CompletableFuture<Void> checked =
                 CompletableFuture.runAsync(
-                        oneCluster::checkAll, task -> Thread.ofPlatform().daemon().start(task));
+                        starts::load, task -> Thread.ofPlatform().daemon().start(task));
         credentials.complete();
         try {
             checked.join();
@@ -214,7 +223,7 @@ public final class RunningCluster implements AutoCloseable {
 
     private Component launch(CommandLines.Line line) {
         Map<String, Supplier<Program>> programs = new HashMap<>(usualPrograms);
-        programs.put("etcd", () -> member(line.component()));
+        programs.put("etcd", () -> starts.program(line.component()));
         programs.put("kube-apiserver", () -> new KubeApiserver(members.tap()));
         programs.put("kube-controller-manager", () -> new KubeControllerManager(headStart));
         workers.program(line.component())
@@ -226,26 +235,20 @@ public final class RunningCluster implements AutoCloseable {
         Program started = program.get();
         running.add(started);
         Component component =
-                Component.start(switches.current(line), started, directory.logs(), time);
+                Component.start(
+                        starts.launching(switches.current(line), started),
+                        started,
+                        directory.logs(),
+                        time);
         component.ended().whenComplete((_, _) -> running.remove(started));
         return component;
     }
 
-    /** The user may have replaced the data of a member while it was stopped. */
-    private Program member(String name) {
-        if (components.isOperating() && components.anyMemberRuns()) {
-            oneCluster.checkUnchanged(name);
-        } else if (components.isOperating()) {
-            new Swap(directory.path()).finish();
-            oneCluster.checkAll();
+    private void publishEndpoints() {
+        if (console != null) {
+            console.useEndpoints(lines.etcdEndpoints());
         }
-        return members.program(
-                name,
-                () -> {
-                    if (components.isOperating()) {
-                        oneCluster.ended(name);
-                    }
-                });
+        directory.updateEnv(EnvFile.text(this));
     }
 
     private void restore(String staged, CompletableFuture<Void> stop) {
@@ -271,7 +274,8 @@ public final class RunningCluster implements AutoCloseable {
         }
     }
 
-    private void run(CompletableFuture<Void> stop, @Nullable Consumer<String> notReady, boolean existing) {
+    private void run(
+            CompletableFuture<Void> stop, @Nullable Consumer<String> notReady, boolean existing) {
         try {
             Files.createDirectories(directory.logs());
         } catch (IOException e) {
@@ -296,7 +300,10 @@ public final class RunningCluster implements AutoCloseable {
             components.ready();
             var _ = headStart.completeOnTimeout(null, HEAD_START_MILLIS, TimeUnit.MILLISECONDS);
             credentials.remoteAccess().ifPresent(progress::notice);
-            directory.ready(EnvFile.text(this));
+            // The members may change between reading and writing their URLs.
+            synchronized (directory) {
+                directory.ready(EnvFile.text(this));
+            }
             wasReady.complete(null);
             // A temporary control plane makes the key only when its kubeconfig is asked for, so
             // that it doesn't take CPU time from the first test.
@@ -306,8 +313,10 @@ public final class RunningCluster implements AutoCloseable {
         }
     }
 
-    private boolean awaitReady(CompletableFuture<Void> stop, Progress shown, Consumer<String> notReady) {
-        return new ReadyWait(directory, lines, options, pki(), components).await(stop, shown, notReady);
+    private boolean awaitReady(
+            CompletableFuture<Void> stop, Progress shown, Consumer<String> notReady) {
+        return new ReadyWait(directory, lines, options, pki(), components)
+                .await(stop, shown, notReady);
     }
 
     private static Consumer<String> failWith(String beginning) {
@@ -394,6 +403,7 @@ public final class RunningCluster implements AutoCloseable {
     }
 
     private void stopAll() {
+        starts.close();
         directory.removeEnv();
         if (console != null) {
             console.close(progress);

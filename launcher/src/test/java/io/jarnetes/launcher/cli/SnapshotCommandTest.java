@@ -14,6 +14,10 @@ import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
 import io.jarnetes.etcd.raft.message.Entry;
 import io.jarnetes.etcd.raft.message.EntryType;
 import io.jarnetes.etcd.raft.message.HardState;
+import io.jarnetes.etcd.storage.alarm.AlarmStore;
+import io.jarnetes.etcd.storage.backend.Backend;
+import io.jarnetes.etcd.storage.backend.BackendOptions;
+import io.jarnetes.etcd.storage.bbolt.Options;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.wal.Wal;
 import io.jarnetes.etcd.storage.wal.WalOptions;
@@ -158,6 +162,28 @@ class SnapshotCommandTest {
         snapshot(ours, "save", "killed");
         snapshot(ours, "restore", "killed");
         assertThat(state()).isEqualTo("only logged");
+    }
+
+    @Test
+    void alarmsAreNamedByDuAndClearedByARestore() throws Exception {
+        try (Backend backend =
+                Backend.open(
+                        Disk.real(), plain(ours), Options.DEFAULTS, BackendOptions.defaults())) {
+            AlarmStore alarms = AlarmStore.open(backend);
+            alarms.activate(1, AlarmStore.AlarmType.NOSPACE);
+            alarms.activate(2, AlarmStore.AlarmType.NOSPACE);
+            alarms.activate(2, AlarmStore.AlarmType.CORRUPT);
+            backend.commit();
+        }
+        assertThat(du(plain(ours))).contains("alarm NOSPACE", "alarm CORRUPT", "alarm disarm");
+        assertThat(snapshot(ours, "restore", plain(ours)))
+                .contains("cleared the snapshot's alarm NOSPACE and CORRUPT");
+        assertThat(MemberData.read(ours.resolve("etcd-1")).orElseThrow().justRestored()).isTrue();
+        assertThat(du(ours)).contains("total").doesNotContain("alarm");
+    }
+
+    private static String du(Path backup) throws Exception {
+        return Commands.run(new RegistryCommand(), "du", "--snapshot=" + backup).output();
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.jarnetes.launcher.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.etcd.storage.disk.Disk;
-import io.jarnetes.launcher.snapshot.OneCluster;
 import io.jarnetes.launcher.snapshot.Staging;
 import java.io.File;
 import java.io.IOException;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SwapTest {
     private static final String STAGED = "restore-" + new UUID(0, 0) + ".part";
-    private static final List<String> MEMBERS = OneCluster.names(3);
+    private static final List<String> MEMBERS = List.of("etcd-1", "etcd-2", "etcd-3");
 
     @TempDir Path top;
 
@@ -37,7 +36,9 @@ class SwapTest {
         Map<String, String> before = cluster("old");
         before.put("replaced/before-revision-9/etcd-1/db", "oldest");
         before.put("replaced/before-revision-10/etcd-1/db", "older");
+        before.put("etcd-4/db", "removed");
         Map<String, String> after = cluster("new");
+        after.put("replaced/before-revision-11/etcd-4/db", "removed");
         after.put("replaced/before-revision-10/etcd-1/db", "older");
         MEMBERS.forEach(
                 member -> after.put("replaced/before-revision-11/" + member + "/db", "old"));
@@ -97,6 +98,7 @@ class SwapTest {
         for (String member : MEMBERS) {
             write(folder.resolve(Swap.NEW), Map.of(member + "/db", "new", Swap.KEYS, "new"));
         }
+        Files.createFile(folder.resolve(Swap.NEW).resolve("etcd-4" + Swap.GONE));
         Files.createDirectory(folder.resolve(Swap.OLD + 11));
     }
 

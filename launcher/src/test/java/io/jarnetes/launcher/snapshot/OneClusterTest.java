@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.etcd.ctl.etcdutl.EtcdutlProgram;
 import io.jarnetes.launcher.Commands;
+import io.jarnetes.launcher.cluster.CommandLines.Member;
 import io.jarnetes.os.Folders;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +30,24 @@ class OneClusterTest {
     @BeforeEach
     void save() {
         snapshot = put(dir.resolve("snapshot.db"), "uid", "one");
-        cluster = new OneCluster(dir, URLS);
+        cluster = cluster(URLS);
+    }
+
+    private OneCluster cluster(List<String> urls) {
+        return new OneCluster(
+                dir,
+                () ->
+                        IntStream.range(0, urls.size())
+                                .mapToObj(i -> member("etcd-" + (i + 1), urls.get(i)))
+                                .toList());
+    }
+
+    private Member member(String name, String peerUrl) {
+        return new Member(name, dir.resolve(name), "", peerUrl);
+    }
+
+    private Member member(String name) {
+        return member(name, "");
     }
 
     private void restoreAlone(int member, String... flags) throws Exception {
@@ -71,7 +90,7 @@ class OneClusterTest {
     private void startNew() throws Exception {
         restore(0, 1, 2, 3);
         run("first", 1, 2, 3);
-        for (String name : OneCluster.names(3)) {
+        for (String name : List.of("etcd-1", "etcd-2", "etcd-3")) {
             Files.delete(dir.resolve(name + "/member/snap/0000000000000001-0000000000000003.snap"));
         }
     }
@@ -84,7 +103,7 @@ class OneClusterTest {
     @Test
     void membersThatWereRestoredOneByOneAreRefusedUnlessThereIsOnlyOne() throws Exception {
         restoreAlone(1);
-        new OneCluster(dir, URLS.subList(0, 1)).checkAll();
+        cluster(URLS.subList(0, 1)).checkAll();
         refused("none is in etcd-2 and etcd-3");
         restoreAlone(2);
         restoreAlone(3);
@@ -97,7 +116,7 @@ class OneClusterTest {
     void aRestoreNeedsOneSnapshotAndThePeerUrlsOfUp() throws Exception {
         restore(0, 1, 2, 3);
         cluster.checkAll();
-        assertThatThrownBy(new OneCluster(dir, URLS.reversed())::checkAll)
+        assertThatThrownBy(cluster(URLS.reversed())::checkAll)
                 .hasMessageContaining("other peer URLs");
         put(snapshot, "later", "write");
         restore(0, 3);
@@ -116,7 +135,7 @@ class OneClusterTest {
     }
 
     @Test
-    void anEmptyMemberCatchesUpOnlyFromAMajorityWithTheWholeLog() throws Exception {
+    void onlyAMajorityThatHasRunCanDoWithoutAMember() throws Exception {
         startNew();
         Folders.delete(dir.resolve("etcd-3"));
         cluster.checkAll();
@@ -131,24 +150,42 @@ class OneClusterTest {
         restore(1000, 1, 2, 3);
         run("first", 1, 3);
         cluster.checkAll();
-        cluster.checkUnchanged("etcd-2");
+        cluster.checkUnchanged(member("etcd-2"));
     }
 
     @Test
     void aMemberRejoinsOnlyWithItsOwnData() throws Exception {
         cluster.checkAll();
-        cluster.checkUnchanged("etcd-1");
+        cluster.expectNew("etcd-1");
         startNew();
-        cluster.ended("etcd-1");
+        cluster.ended(member("etcd-1"));
         run("later", 1);
-        cluster.checkUnchanged("etcd-1");
+        cluster.checkUnchanged(member("etcd-1"));
         restore(0, 1, 2);
         for (String name : List.of("etcd-1", "etcd-2")) {
-            assertThatThrownBy(() -> cluster.checkUnchanged(name))
+            assertThatThrownBy(() -> cluster.checkUnchanged(member(name)))
                     .hasMessageContaining("was replaced");
         }
-        Folders.delete(dir.resolve("etcd-1"));
-        assertThatThrownBy(() -> cluster.checkUnchanged("etcd-1"))
-                .hasMessageContaining("has no data");
+    }
+
+    @Test
+    void emptyMembersBeginNoClusterBesideDamagedOrRemovedOnes() throws Exception {
+        startNew();
+        Folders.delete(dir.resolve("etcd-2"));
+        Folders.delete(dir.resolve("etcd-3"));
+        Files.move(dir.resolve("etcd-1"), dir.resolve("etcd-4"));
+        refused("etcd-4 has data, but none is in etcd-1 and");
+        Files.move(dir.resolve("etcd-4"), dir.resolve("etcd-1"));
+        Files.writeString(dir.resolve("etcd-1/member/snap/db"), "damaged");
+        refused("etcd-1 has data, but none is in etcd-2 and");
+    }
+
+    @Test
+    void aSnapshotLeavesOutAMemberThatDisagreesWithMost() throws Exception {
+        startNew();
+        restoreAlone(1);
+        assertThat(cluster.majority()).extracting(Member::name).containsExactly("etcd-2", "etcd-3");
+        Folders.delete(dir.resolve("etcd-2"));
+        assertThatThrownBy(cluster::majority).hasMessageContaining("different cluster IDs");
     }
 }

@@ -51,7 +51,13 @@ public final class ApiServer implements AutoCloseable {
      * @throws IllegalArgumentException when the configuration makes no sense
      */
     public static ApiServer start(ApiServerConfig config, Log log) throws IOException {
-        return start(config, new ServerTime(), new Tap(), log, new CompletableFuture<>());
+        return start(
+                config,
+                EtcdConnector::overGrpc,
+                new ServerTime(),
+                new Tap(),
+                log,
+                new CompletableFuture<>());
     }
 
     /**
@@ -60,9 +66,14 @@ public final class ApiServer implements AutoCloseable {
      * @throws InterruptedIOException when it gives up
      */
     static ApiServer start(
-            ApiServerConfig config, ServerTime time, Tap tap, Log log, CompletableFuture<Void> stop)
+            ApiServerConfig config,
+            EtcdConnector etcd,
+            ServerTime time,
+            Tap tap,
+            Log log,
+            CompletableFuture<Void> stop)
             throws IOException {
-        return start(new ApiServer(config, EtcdConnector::overGrpc, time, tap, log), stop);
+        return start(new ApiServer(config, etcd, time, tap, log), stop);
     }
 
     /** The same, on an etcd that is reached in another way. */

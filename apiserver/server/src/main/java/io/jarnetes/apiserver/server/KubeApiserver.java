@@ -1,9 +1,11 @@
 package io.jarnetes.apiserver.server;
 
 import io.jarnetes.apiserver.server.health.ComponentPorts;
+import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.options.ApiServerFlags;
 import io.jarnetes.apiserver.server.routes.ServerVersion;
 import io.jarnetes.apiserver.server.storage.Storage;
+import io.jarnetes.apiserver.server.storage.etcd.EtcdConnection;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServiceManager;
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,8 @@ public final class KubeApiserver implements Program {
 
     private final Tap tap;
     private volatile @Nullable Storage storage;
+    private @Nullable EtcdConnection etcd;
+    private List<String> etcdServers = List.of();
 
     public KubeApiserver() {
         this(new Tap());
@@ -45,6 +50,31 @@ public final class KubeApiserver implements Program {
     /** The storage of the server; empty until it has started. */
     public Optional<Storage> storage() {
         return Optional.ofNullable(storage);
+    }
+
+    /** Replaces the URLs of {@code --etcd-servers}, before the server's start or while it runs. */
+    public synchronized void useEtcd(List<String> urls) {
+        etcdServers = urls;
+        if (etcd != null && !urls.isEmpty()) {
+            etcd.useEndpoints(urls);
+        }
+    }
+
+    private synchronized EtcdConnection connected(EtcdConnection connection) {
+        etcd = connection;
+        useEtcd(etcdServers);
+        return connection;
+    }
+
+    private ApiServer start(ApiServerConfig config, Invocation invocation, Log log)
+            throws IOException {
+        EtcdConnector connector =
+                (members, loops) -> {
+                    EtcdConnection connection = EtcdConnector.overGrpc(members, loops);
+                    // The others are those of --etcd-servers-overrides.
+                    return members.equals(config.etcd()) ? connected(connection) : connection;
+                };
+        return ApiServer.start(config, connector, invocation.time(), tap, log, invocation.stop());
     }
 
     @Override
@@ -109,12 +139,10 @@ public final class KubeApiserver implements Program {
         }
         log.info("Version: " + ServerVersion.GIT_VERSION);
         try (ApiServer server =
-                ApiServer.start(
+                start(
                         flags.config().withComponents(ComponentPorts.of(invocation.env())),
-                        invocation.time(),
-                        tap,
-                        log,
-                        invocation.stop())) {
+                        invocation,
+                        log)) {
             storage = server.storage();
             notifyServiceManager(invocation, log);
             return awaitEnd(invocation.stop(), server.failure(), log);

@@ -4,6 +4,8 @@ import io.jarnetes.base.Futures;
 import io.jarnetes.etcd.client.grpc.Endpoints;
 import io.jarnetes.etcd.rpc.wire.Code;
 import io.netty.channel.EventLoopGroup;
+import java.net.URI;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -28,6 +30,11 @@ public final class EtcdClient implements AutoCloseable {
         this.endpoints =
                 new Endpoints(config.endpoints(), config.tls(), config.keepAlive(), loops.next());
         this.calls = new Calls(endpoints, config.requestTimeout());
+    }
+
+    /** Sends later calls to these members of the same cluster. */
+    public void useEndpoints(List<URI> urls) {
+        endpoints.use(urls);
     }
 
     public KvClient kv() {

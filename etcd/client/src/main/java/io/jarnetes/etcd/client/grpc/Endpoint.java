@@ -32,6 +32,10 @@ final class Endpoint {
         return connection;
     }
 
+    Address address() {
+        return address;
+    }
+
     boolean isDialing() {
         return dialing;
     }

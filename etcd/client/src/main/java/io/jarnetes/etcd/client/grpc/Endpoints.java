@@ -43,7 +43,7 @@ public final class Endpoints implements AutoCloseable {
     private final EventLoop loop;
     private final Dialer dialer;
     private final int maxReceiveBytes;
-    private final List<Endpoint> members;
+    private volatile List<Endpoint> members;
     private final Queue<MemberCall<?, ?>> waiting = new ArrayDeque<>();
     private final Deadlines deadlines;
     private @Nullable Future<?> nextLook;
@@ -70,6 +70,26 @@ public final class Endpoints implements AutoCloseable {
                         .map(address -> new Endpoint(address, dialer, this::dialed))
                         .toList();
         this.deadlines = new Deadlines(loop, waiting);
+    }
+
+    /** Gives new calls to these members. Open calls and the connections of known ones go on. */
+    public void use(List<URI> urls) {
+        if (urls.isEmpty()) {
+            throw new IllegalArgumentException("a client needs at least one endpoint");
+        }
+        List<Address> addresses = urls.stream().map(Address::of).toList();
+        onLoop(() -> {
+            members = addresses.stream().map(this::endpoint).toList();
+            turn = 0;
+            lookSoon();
+        });
+    }
+
+    private Endpoint endpoint(Address address) {
+        return members.stream()
+                .filter(member -> member.address().equals(address))
+                .findFirst()
+                .orElseGet(() -> new Endpoint(address, dialer, this::dialed));
     }
 
     public int size() {

@@ -31,7 +31,8 @@ public final class ClusterReader extends RemoteReader {
     private static final Duration SILENCE = Duration.ofSeconds(4);
 
     private final CountDownLatch firstPoll = new CountDownLatch(1);
-    private final List<PolledMember> members;
+    private final ClientConfig config;
+    private volatile List<PolledMember> members = List.of();
     private final Duration timeout;
 
     private PolledMember chosen;
@@ -41,13 +42,27 @@ public final class ClusterReader extends RemoteReader {
     /** Connects in the background. The dial time-out is also the time-out for each response. */
     public ClusterReader(ClientConfig config) {
         timeout = config.dialTimeout();
-        members =
-                config.endpoints().stream()
-                        .map(url ->
-                                new PolledMember(
-                                        config.withEndpoints(List.of(url)), firstPoll::countDown))
-                        .toList();
+        this.config = config;
+        members = config.endpoints().stream().map(this::member).toList();
         chosen = members.getFirst();
+    }
+
+    private PolledMember member(String url) {
+        return members.stream()
+                .filter(known -> known.endpoint().equals(url))
+                .findFirst()
+                .orElseGet(() ->
+                        new PolledMember(config.withEndpoints(List.of(url)), firstPoll::countDown));
+    }
+
+    /** Reads from these members of the same cluster from now on; there must be at least one. */
+    public synchronized void useEndpoints(List<String> urls) {
+        List<PolledMember> before = members;
+        members = urls.stream().map(this::member).toList();
+        before.stream().filter(member -> !members.contains(member)).forEach(PolledMember::close);
+        if (!members.contains(chosen)) {
+            chosen = members.getFirst();
+        }
     }
 
     private synchronized Choice best() {

@@ -113,8 +113,12 @@ final class PolledMember implements AutoCloseable {
         return answer;
     }
 
+    String endpoint() {
+        return config.endpoints().getFirst();
+    }
+
     String problem() {
-        return config.endpoints().getFirst() + ": " + problem;
+        return endpoint() + ": " + problem;
     }
 
     <R> R call(Method<R> method, MessageLite request, Duration limit) {

@@ -11,6 +11,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.StatusRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.StatusResponse;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,16 @@ abstract class RemoteReader implements StoreReader {
     public Size size() {
         StatusResponse status = call(Methods.status(), StatusRequest.getDefaultInstance());
         return new Size(status.getDbSize(), status.getDbSizeInUse());
+    }
+
+    @Override
+    public List<String> alarms() {
+        // Unlike the list of alarms, the status needs no quorum.
+        return call(Methods.status(), StatusRequest.getDefaultInstance()).getErrorsList().stream()
+                .filter(error -> error.contains("alarm:"))
+                .map(error -> error.replaceFirst("(?s).*alarm:(\\w*).*", "$1"))
+                .distinct()
+                .toList();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.jarnetes.etcd.ctl.reader;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.jarnetes.etcd.storage.alarm.AlarmStore;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.backend.BackendOptions;
 import io.jarnetes.etcd.storage.backend.Bucket;
@@ -185,6 +186,14 @@ public final class SnapshotReader implements StoreReader {
     @Override
     public Size size() {
         return read(() -> new Size(backend.size(), backend.sizeInUse()));
+    }
+
+    @Override
+    public List<String> alarms() {
+        return read(() -> AlarmStore.open(backend).get(AlarmStore.AlarmType.NONE)).stream()
+                .map(alarm -> alarm.type().name())
+                .distinct()
+                .toList();
     }
 
     @Override

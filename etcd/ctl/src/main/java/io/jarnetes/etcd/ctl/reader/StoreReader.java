@@ -115,6 +115,9 @@ public interface StoreReader extends AutoCloseable {
 
     Size size();
 
+    /** The kinds of raised alarms, such as NOSPACE. */
+    List<String> alarms();
+
     LeaseTime lease(long id);
 
     /**

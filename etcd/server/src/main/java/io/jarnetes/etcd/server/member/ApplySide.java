@@ -6,6 +6,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.AlarmType;
 import io.jarnetes.etcd.raft.message.ConfChange;
 import io.jarnetes.etcd.raft.message.ConfState;
 import io.jarnetes.etcd.raft.message.Entry;
+import io.jarnetes.etcd.raft.message.EntryType;
 import io.jarnetes.etcd.raft.message.Message;
 import io.jarnetes.etcd.raft.message.Snapshot;
 import io.jarnetes.etcd.server.apply.Applier;
@@ -59,6 +60,7 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
     private @Nullable Transport transport;
     private @Nullable EtcdMember owner;
     private @Nullable MemberEvents events;
+    private boolean membersChanged;
 
     ApplySide(
             EtcdConfig config,
@@ -128,6 +130,7 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
     void start(Transport network) {
         transport = network;
         peers.begin(network);
+        reportMembers();
         compactor.start();
         loop.start();
     }
@@ -226,6 +229,7 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
         transfer.install(snapshot);
         peers.replaced();
         driver.restored(snapshot.metadata());
+        reportMembers();
         metrics.snapshotApplying.set(0);
         log.info("applied snapshot", "incoming-leader-snapshot-index", index);
     }
@@ -263,6 +267,19 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
     @Override
     public void applied(Entry entry) {
         observer.applied(entry);
+        // The entries of term 1 add the first members one by one, so their list is incomplete.
+        if (membersChanged && entry.term() > 1 && runtime.probe().followsMembers()) {
+            membersChanged = false;
+            if (entry.type() == EntryType.CONF_CHANGE) {
+                // After a crash, the launcher reads from the database which members to start.
+                stores.commitAll();
+            }
+            reportMembers();
+        }
+    }
+
+    private void reportMembers() {
+        runtime.probe().membersChanged(stores.cluster(), stores.backend().consistentIndex());
     }
 
     @Override
@@ -315,6 +332,7 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
     @Override
     public void memberChanged(long id, @Nullable Member member) {
         peers.changed(id, member);
+        membersChanged = true;
     }
 
     @Override

@@ -4,8 +4,10 @@ import io.jarnetes.base.probe.MemberState;
 import io.jarnetes.base.probe.ProbeEvent;
 import io.jarnetes.base.probe.RaftView;
 import io.jarnetes.base.probe.Tap;
+import io.jarnetes.etcd.storage.membership.RaftCluster;
 import io.netty.channel.Channel;
 import java.time.Duration;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +22,7 @@ public final class MemberProbe {
     private volatile MemberState.Run run = MemberState.Run.STARTING;
     private volatile long id;
     private volatile @Nullable RaftView view;
+    private volatile @Nullable ObjLongConsumer<RaftCluster> membersListener;
     private boolean cut;
     private Duration delay = Duration.ZERO;
 
@@ -104,7 +107,26 @@ public final class MemberProbe {
         notifyAll();
     }
 
+    /**
+     * @param listener gets the members and the applied index when the member starts, and then on
+     *     its apply thread after each change, before a client hears of it
+     */
+    public void followMembers(ObjLongConsumer<RaftCluster> listener) {
+        membersListener = listener;
+    }
+
     // The member's side
+
+    public boolean followsMembers() {
+        return membersListener != null;
+    }
+
+    public void membersChanged(RaftCluster cluster, long index) {
+        ObjLongConsumer<RaftCluster> listener = membersListener;
+        if (listener != null) {
+            listener.accept(cluster, index);
+        }
+    }
 
     public boolean isKilled() {
         return run == MemberState.Run.KILLED;

@@ -277,7 +277,12 @@ class AdministratorTest {
         assertThatThrownBy(() -> run(new MemberCommand(), "start", "3"))
                 .hasMessageContaining("was replaced");
         run(new StopCommand());
-        assertThat(up(1)).contains("don't form one cluster");
+        assertThat(up(1)).contains("one cluster");
+        assertThat(run(new SnapshotCommand(), "save", "rest").output())
+                .contains("only 2 of 3 members");
+        assertThat(run(new SnapshotCommand(), "restore", "rest").output())
+                .contains("the control plane is ready");
+        run(new StopCommand());
     }
 
     @Test

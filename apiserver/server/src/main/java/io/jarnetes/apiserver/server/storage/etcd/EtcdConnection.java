@@ -6,22 +6,25 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
 import java.net.URI;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A connection to the members of etcd. */
 public final class EtcdConnection implements AutoCloseable {
 
     private final EtcdKv kv;
+    private final Consumer<List<URI>> onEndpoints;
     private final Runnable onClose;
 
-    private EtcdConnection(EtcdKv kv, Runnable onClose) {
+    private EtcdConnection(EtcdKv kv, Consumer<List<URI>> onEndpoints, Runnable onClose) {
+        this.onEndpoints = onEndpoints;
         this.kv = kv;
         this.onClose = onClose;
     }
 
     /** Uses an existing connection, which stays open when this one is closed. */
     public static EtcdConnection to(EtcdKv kv) {
-        return new EtcdConnection(kv, () -> {});
+        return new EtcdConnection(kv, _ -> {}, () -> {});
     }
 
     /**
@@ -35,12 +38,17 @@ public final class EtcdConnection implements AutoCloseable {
             List<String> endpoints, @Nullable SslContext tls, EventLoopGroup loops) {
         List<URI> urls = endpoints.stream().map(endpoint -> url(endpoint, tls != null)).toList();
         EtcdClient client = new EtcdClient(EtcdClientConfig.of(urls, tls), loops);
-        return new EtcdConnection(new EtcdClientKv(client), client::close);
+        return new EtcdConnection(new EtcdClientKv(client), client::useEndpoints, client::close);
     }
 
     /** See {@link EtcdClientConfig#url}. */
     public static URI url(String endpoint, boolean tlsGiven) {
         return EtcdClientConfig.url(endpoint, tlsGiven);
+    }
+
+    /** Sends later requests to these members, if this connection was made by {@link #open}. */
+    public void useEndpoints(List<String> urls) {
+        onEndpoints.accept(urls.stream().map(URI::create).toList());
     }
 
     public EtcdKv kv() {

@@ -1,0 +1,143 @@
+package io.jarnetes.launcher.directory;
+
+import io.jarnetes.base.output.Sentence;
+import io.jarnetes.etcd.storage.disk.Disk;
+import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.launcher.text.UserException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * What other processes need to know once etcd's members have changed: the slots in {@code
+ * jarnetes.members}, and in {@code jarnetes.unstarted} the members that were added but not started.
+ * Every start corrects both from etcd's data, so a damaged file counts as missing.
+ */
+public final class MemberFile {
+
+    private static final String SLOTS = "jarnetes.members";
+    private static final String UNSTARTED = "jarnetes.unstarted";
+    private static final String SLOT = "etcd-[1-9][0-9]?( [0-9]{1,5}){2} (VOTER|LEARNER|REMOVED)";
+
+    /**
+     * Why a member doesn't run, and the commands that start it.
+     *
+     * @param name the name under which the commands start it
+     */
+    public record Advice(long id, String name, String cause, List<String> commands) {
+
+        public String sentence() {
+            return cause + "; run `" + String.join("`, then `", commands) + "`";
+        }
+
+        /** For a new member, whose folder must be empty. */
+        public Advice clearing(Path folder) {
+            if (!MemberData.hasFiles(folder)) {
+                return this;
+            }
+            List<String> all = new ArrayList<>(commands);
+            all.addFirst(ShellSyntax.current().remove(folder));
+            return new Advice(
+                    id, name, cause + ", and " + folder + " still has an old member's data", all);
+        }
+    }
+
+    private MemberFile() {}
+
+    /** Whether the members are no longer those with which the cluster began. */
+    public static boolean exists(Path dir) {
+        return Files.exists(dir.resolve(SLOTS));
+    }
+
+    /** The members' folders in a data directory, including those of removed members. */
+    public static List<Path> folders(Path dir) {
+        return Files.isDirectory(dir)
+                ? Disk.real().list(dir).stream()
+                        .filter(MemberSlot::isName)
+                        .sorted()
+                        .map(dir::resolve)
+                        .toList()
+                : List.of();
+    }
+
+    static List<MemberSlot> slots(Path dir) {
+        List<MemberSlot> slots = new ArrayList<>();
+        for (String line : lines(dir.resolve(SLOTS))) {
+            if (!line.matches(SLOT)) {
+                return List.of();
+            }
+            String[] words = line.split(" ", -1);
+            slots.add(
+                    new MemberSlot(
+                            MemberSlot.numberOf(words[0]),
+                            Integer.parseInt(words[1]),
+                            Integer.parseInt(words[2]),
+                            MemberSlot.Role.valueOf(words[3])));
+        }
+        return slots;
+    }
+
+    public static void write(Path dir, List<MemberSlot> slots) throws IOException {
+        PrivateFile.write(
+                dir.resolve(SLOTS),
+                slots.stream()
+                        .map(slot ->
+                                "%s %s %s %s\n"
+                                        .formatted(
+                                                slot.name(),
+                                                slot.clientPort(),
+                                                slot.peerPort(),
+                                                slot.role()))
+                        .collect(Collectors.joining()));
+    }
+
+    /** A restarted member without a quorum serves no clients, so etcd can't be asked for these. */
+    public static List<Advice> unstarted(Path dir) {
+        return lines(dir.resolve(UNSTARTED)).stream()
+                .filter(line -> line.matches("[0-9a-f]{1,16}\tetcd-[0-9]+\t.+\t.+"))
+                .map(line -> List.of(line.split("\t", -1)))
+                .map(fields ->
+                        new Advice(
+                                Long.parseUnsignedLong(fields.get(0), 16),
+                                fields.get(1),
+                                fields.get(2),
+                                fields.subList(3, fields.size())))
+                .map(advice -> advice.clearing(dir.resolve(advice.name())))
+                .toList();
+    }
+
+    public static void writeUnstarted(Path dir, List<Advice> all) throws IOException {
+        if (all.isEmpty()) {
+            Files.deleteIfExists(dir.resolve(UNSTARTED));
+            return;
+        }
+        PrivateFile.write(
+                dir.resolve(UNSTARTED),
+                all.stream()
+                        .map(each ->
+                                "%x\t%s\t%s\t%s\n"
+                                        .formatted(
+                                                each.id(),
+                                                each.name(),
+                                                each.cause(),
+                                                String.join("\t", each.commands())))
+                        .collect(Collectors.joining()));
+    }
+
+    private static List<String> lines(Path file) {
+        try {
+            return Files.exists(file)
+                    ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().toList()
+                    : List.of();
+        } catch (NoSuchFileException e) {
+            return List.of();
+        } catch (IOException e) {
+            throw new UserException(file + " can't be read: " + Sentence.of(e), e);
+        }
+    }
+}

@@ -1,0 +1,380 @@
+package io.jarnetes.launcher.members;
+
+import io.jarnetes.base.output.Sentence;
+import io.jarnetes.etcd.storage.membership.Member;
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.directory.MemberData;
+import io.jarnetes.launcher.directory.MemberFile;
+import io.jarnetes.launcher.directory.MemberFile.Advice;
+import io.jarnetes.launcher.directory.MemberList;
+import io.jarnetes.launcher.directory.MemberSlot;
+import io.jarnetes.launcher.directory.MemberSlot.Role;
+import io.jarnetes.launcher.snapshot.OneCluster;
+import io.jarnetes.launcher.status.Cures;
+import io.jarnetes.launcher.text.UserException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Matches etcd's members with the slots of {@link CommandLines}, and decides who may start. */
+final class Membership {
+
+    /** What etcdutl gives a restored member if nobody says otherwise. */
+    private static final List<String> DEFAULT_URL = List.of("http://localhost:2380");
+
+    private final Path dir;
+    private final CommandLines lines;
+    private final MemberUrls urls;
+    private final OneCluster oneCluster;
+    private final Consumer<String> notices;
+    private final Runnable onChange;
+
+    /** The ID of each slot's member. etcd learns a new member's name only when it has joined. */
+    private final Map<String, Long> ids = new HashMap<>();
+
+    /** The peer port with which each running member was started. */
+    private final Map<String, Integer> listening = new HashMap<>();
+
+    /** All IDs in the order of their addition, which is the order in which people start them. */
+    private final Set<Long> seen = new LinkedHashSet<>();
+
+    private final Set<String> reported = new HashSet<>();
+    private MemberList list = MemberList.NONE;
+
+    /**
+     * @param onChange runs under this object's lock, after the slots have changed
+     */
+    Membership(
+            Path dir,
+            UpOptions options,
+            CommandLines lines,
+            Consumer<String> notices,
+            Runnable onChange) {
+        this.dir = dir;
+        this.lines = lines;
+        this.urls = new MemberUrls(options, lines);
+        this.oneCluster = new OneCluster(dir, lines::members);
+        this.notices = notices;
+        this.onChange = onChange;
+    }
+
+    /**
+     * Reads the members' folders while none runs.
+     *
+     * @throws UserException if they don't form one cluster
+     */
+    synchronized void load() {
+        recordUnstarted(List.of());
+        adoptFolders();
+        List<MemberData> all = oneCluster.checkAll();
+        // If all folders were deleted under a running control plane, its members have lost them.
+        if (!all.isEmpty()) {
+            list = MemberData.newestList(all);
+            // A member that was admitted but hasn't joined has no folder to tell its ID.
+            ids.values()
+                    .removeIf(id -> list.withId(id).filter(member -> !member.started()).isEmpty());
+            all.forEach(data -> ids.put(data.name(), data.memberId()));
+        }
+        match();
+    }
+
+    /** Gives slots to members that have joined without {@code up}, or whose slots were lost. */
+    private void adoptFolders() {
+        List<Path> folders = MemberFile.folders(dir);
+        if (folders.stream()
+                .allMatch(folder -> lines.isMember(String.valueOf(folder.getFileName())))) {
+            return;
+        }
+        List<MemberData> all =
+                folders.stream().flatMap(folder -> MemberData.read(folder).stream()).toList();
+        List<MemberData> ours = all.stream().filter(data -> lines.isMember(data.name())).toList();
+        // A removed member may not know that it is, so only another one's list brings it back.
+        MemberList newest = MemberData.newestList(ours.isEmpty() ? all : ours);
+        for (MemberData data : all) {
+            if (!lines.isMember(data.name())
+                    && data.clusterId() == newest.clusterId()
+                    && (!ours.isEmpty() || lines.slot(data.name()).isEmpty())) {
+                newest.withId(data.memberId())
+                        .filter(member -> !member.started() || member.name().equals(data.name()))
+                        .filter(member -> urls.peerPort(member) != 0)
+                        .ifPresent(member -> assign(data.name(), member));
+            }
+        }
+    }
+
+    /** Takes a running member's list, unless another member is ahead of it. */
+    synchronized void follow(MemberList newer) {
+        if (list.isEmpty()
+                || (newer.clusterId() == list.clusterId() && newer.index() > list.index())) {
+            list = newer;
+            match();
+        }
+    }
+
+    private void match() {
+        if (list.isEmpty()) {
+            return;
+        }
+        list.members().forEach(member -> seen.add(member.id()));
+        store(
+                lines.ports().members().stream()
+                        .map(slot -> slot.isMember() ? match(slot) : slot)
+                        .toList());
+        recordUnstarted(advice());
+    }
+
+    private MemberSlot match(MemberSlot slot) {
+        Long id = ids.get(slot.name());
+        Optional<Member> found =
+                Optional.ofNullable(id).flatMap(list::withId).or(() -> list.named(slot.name()));
+        if (found.isPresent()) {
+            Member member = found.get();
+            ids.put(slot.name(), member.id());
+            return new MemberSlot(
+                    slot.number(), slot.clientPort(), peerPort(slot, member), role(member));
+        }
+        if (id != null && !list.removed().contains(id)) {
+            return slot;
+        }
+        ids.remove(slot.name());
+        return slot.removed();
+    }
+
+    private static Role role(Member member) {
+        return member.learner() ? Role.LEARNER : Role.VOTER;
+    }
+
+    /** Follows {@code member update}, unless the member couldn't start at its new URL. */
+    private int peerPort(MemberSlot slot, Member member) {
+        int port = urls.peerPort(member);
+        if (port == slot.peerPort() || port == listening.getOrDefault(slot.name(), -1)) {
+            return port;
+        }
+        if (list.members().size() == 1 && member.peerUrls().equals(DEFAULT_URL)) {
+            return slot.peerPort();
+        }
+        Optional<String> problem = urls.problem(member);
+        if (problem.isPresent() && reported.add(problem.get())) {
+            notices.accept(
+                    "%s keeps its port: %s; run `%s`"
+                            .formatted(
+                                    slot.name(),
+                                    problem.get(),
+                                    repairs().update(member, lines.peerUrl(slot.peerPort()))));
+        }
+        return problem.isPresent() ? slot.peerPort() : port;
+    }
+
+    private void store(List<MemberSlot> slots) {
+        if (slots.equals(lines.ports().members())) {
+            return;
+        }
+        try {
+            MemberFile.write(dir, slots);
+        } catch (IOException e) {
+            notices.accept(
+                    "other commands can't see that etcd's members have changed: " + Sentence.of(e));
+        }
+        lines.use(slots);
+        onChange.run();
+    }
+
+    private void recordUnstarted(List<Advice> advice) {
+        try {
+            MemberFile.writeUnstarted(dir, advice);
+        } catch (IOException e) {
+            notices.accept(
+                    "`status` can't show the members that haven't started: " + Sentence.of(e));
+        }
+    }
+
+    /** The added members that have no slot yet. */
+    private List<Member> unstarted() {
+        return seen.stream()
+                .filter(id -> !ids.containsValue(id))
+                .flatMap(id -> list.withId(id).stream())
+                .filter(member -> !member.started())
+                .toList();
+    }
+
+    private List<Advice> advice() {
+        List<Advice> all = new ArrayList<>();
+        for (Member member : unstarted()) {
+            freeNames().stream()
+                    .filter(name -> all.stream().noneMatch(other -> other.name().equals(name)))
+                    .min(Comparator.comparing(name -> !suggests(member, name)))
+                    .ifPresent(name -> all.add(repairs().unstarted(name, member)));
+        }
+        return all;
+    }
+
+    private List<String> freeNames() {
+        return IntStream.iterate(1, number -> number + 1)
+                .mapToObj(MemberSlot::nameOf)
+                .takeWhile(MemberSlot::isName)
+                .filter(name -> !lines.isMember(name))
+                .toList();
+    }
+
+    private boolean suggests(Member member, String name) {
+        return urls.peerPortsOf(name).contains(urls.peerPort(member));
+    }
+
+    /** What to do instead of starting a member under a name of the user's own. */
+    synchronized Optional<String> nameHint() {
+        return advice().stream()
+                .findFirst()
+                .map(advice ->
+                        "`up` names etcd's members etcd-N, whatever `etcdctl member add` was told; run `%s`"
+                                .formatted(repairs().start(advice.name())));
+    }
+
+    /** Admits the replacements that wait at the peer port of an empty slot. */
+    synchronized void admitReplacements() {
+        for (Member member : unstarted()) {
+            lines.ports().members().stream()
+                    .filter(slot -> !slot.isMember() && slot.peerPort() == urls.peerPort(member))
+                    .filter(slot -> !MemberData.hasFiles(lines.member(slot).folder()))
+                    .filter(_ -> lines.members().size() < UpOptions.MOST_MEMBERS)
+                    .findFirst()
+                    .ifPresent(slot -> assign(slot.name(), member));
+        }
+    }
+
+    /**
+     * Gives this name to a member that was added.
+     *
+     * @throws UserException if there is none, or it couldn't start
+     */
+    synchronized void admit(String name) {
+        if (lines.members().size() >= UpOptions.MOST_MEMBERS) {
+            throw new UserException(
+                    "`up` runs at most %d members of etcd; remove one with `etcdctl member remove ID`"
+                            .formatted(UpOptions.MOST_MEMBERS));
+        }
+        Path folder = dir.resolve(name);
+        Member member =
+                unstarted().stream()
+                        .min(Comparator.comparingInt(each -> distance(each, name)))
+                        .orElseThrow(() -> refusal(repairs().notAdded(name).clearing(folder)));
+        if (MemberData.hasFiles(folder) || repairs().obstacle(name, member).isPresent()) {
+            throw refusal(repairs().unstarted(name, member).clearing(folder));
+        }
+        assign(name, member);
+    }
+
+    /** Prefers the member on this name's port, then one that isn't on another name's. */
+    private int distance(Member member, String name) {
+        if (suggests(member, name)) {
+            return 0;
+        }
+        return freeNames().stream().anyMatch(other -> suggests(member, other)) ? 2 : 1;
+    }
+
+    private void assign(String name, Member member) {
+        List<MemberSlot> slots = new ArrayList<>(lines.ports().members());
+        slots.removeIf(slot -> slot.name().equals(name));
+        slots.add(
+                new MemberSlot(
+                        MemberSlot.numberOf(name),
+                        urls.freeClientPort(name, list.members()),
+                        urls.peerPort(member),
+                        role(member)));
+        slots.sort(Comparator.comparingInt(MemberSlot::number));
+        ids.put(name, member.id());
+        oneCluster.expectNew(name);
+        store(slots);
+        recordUnstarted(advice());
+    }
+
+    /**
+     * Checks a member just before its run.
+     *
+     * @param othersRun false if {@link #load} has just read its folder
+     * @return whether it has to join the others first
+     * @throws UserException if it mustn't run
+     */
+    synchronized boolean starting(String name, boolean othersRun) {
+        MemberSlot slot =
+                lines.slot(name)
+                        .filter(MemberSlot::isMember)
+                        .orElseThrow(() ->
+                                refusal(repairs().notAdded(name).clearing(dir.resolve(name))));
+        CommandLines.Member own = lines.member(slot);
+        boolean hasData = MemberData.exists(own.folder());
+        Optional<Member> member = Optional.ofNullable(ids.get(name)).flatMap(list::withId);
+        // A member publishes its client URLs at its first start.
+        if (member.isPresent()
+                && (hasData
+                        ? isOfRemovedMember(own.folder())
+                        : !member.get().clientUrls().isEmpty())) {
+            throw refusal(repairs().lost(own, member.get(), !unstarted().isEmpty()));
+        }
+        if (!hasData) {
+            oneCluster.expectNew(name);
+        } else if (othersRun) {
+            oneCluster.checkUnchanged(own);
+        }
+        listening.put(name, slot.peerPort());
+        return !hasData && !list.isEmpty();
+    }
+
+    private boolean isOfRemovedMember(Path folder) {
+        return !list.removed().isEmpty()
+                && MemberData.read(folder)
+                        .filter(data -> list.removed().contains(data.memberId()))
+                        .isPresent();
+    }
+
+    synchronized void ended(String name) {
+        listening.remove(name);
+        lines.slot(name).map(lines::member).ifPresent(oneCluster::ended);
+    }
+
+    /** Whether a member still runs at the peer port that it had before an update. */
+    synchronized boolean hasMoved(MemberSlot slot) {
+        return listening.getOrDefault(slot.name(), slot.peerPort()) != slot.peerPort();
+    }
+
+    /** A joining member must name all others, including those that {@code up} doesn't run. */
+    synchronized String initialCluster() {
+        Map<Long, String> names = new HashMap<>();
+        ids.forEach((name, id) -> names.put(id, name));
+        return list.members().stream()
+                .flatMap(member ->
+                        member.peerUrls().stream()
+                                .map(url ->
+                                        names.getOrDefault(
+                                                        member.id(), Long.toHexString(member.id()))
+                                                + "="
+                                                + url))
+                .sorted()
+                .collect(Collectors.joining(","));
+    }
+
+    private Repairs repairs() {
+        return new Repairs(
+                list,
+                urls,
+                lines.members().stream()
+                        .filter(member -> MemberData.exists(member.folder()))
+                        .toList(),
+                new Cures(dir));
+    }
+
+    private static UserException refusal(Advice advice) {
+        return new UserException(advice.sentence());
+    }
+}

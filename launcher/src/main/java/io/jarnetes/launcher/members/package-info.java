@@ -1,0 +1,15 @@
+/**
+ * Lets {@code up} follow {@code etcdctl member}. {@link io.jarnetes.launcher.members.MemberStarts}
+ * is the whole surface.
+ *
+ * <p>etcd's own data says who the members are; {@code up} only adds names and client ports. A
+ * member without data begins a cluster only if there is none. Otherwise it joins, and only under an
+ * ID that has never run, because it would have forgotten that ID's votes and confirmed writes.
+ *
+ * <p>Threads: the members' apply threads report changes, and take only the lock of {@code
+ * Membership}, under which nothing starts or stops.
+ */
+@NullMarked
+package io.jarnetes.launcher.members;
+
+import org.jspecify.annotations.NullMarked;

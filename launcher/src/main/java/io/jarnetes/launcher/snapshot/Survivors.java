@@ -1,0 +1,86 @@
+package io.jarnetes.launcher.snapshot;
+
+import io.jarnetes.etcd.ctl.reader.SnapshotReader;
+import io.jarnetes.etcd.server.apply.LogReplay;
+import io.jarnetes.etcd.storage.backend.Backend;
+import io.jarnetes.etcd.storage.disk.Disk;
+import io.jarnetes.etcd.storage.disk.DiskException;
+import io.jarnetes.inspect.TemporaryFolder;
+import io.jarnetes.launcher.cluster.CommandLines.Member;
+import io.jarnetes.launcher.directory.MemberData;
+import io.jarnetes.launcher.text.UserException;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Finds the folder to save when no member serves clients. */
+final class Survivors {
+
+    private static final int COPY_TRIES = 5;
+
+    private Survivors() {}
+
+    /**
+     * The folder, or a temporary copy of it, of the member that has the most writes.
+     *
+     * @throws UserException if none has data, or it isn't clear which are the cluster
+     */
+    static Path newest(Path dir, List<Member> members, TemporaryFolder temporary, PrintStream err)
+            throws IOException {
+        List<Member> readable = new ArrayList<>();
+        for (Member member : members) {
+            readable.add(
+                    MemberData.exists(member.folder()) && MemberData.isInUse(member.folder())
+                            ? copy(member, temporary.path().resolve(member.name()))
+                            : member);
+        }
+        List<Member> agreeing = new OneCluster(dir, () -> readable).majority();
+        Member best =
+                agreeing.stream()
+                        .max(Comparator.comparingLong(member -> lastIndex(member.folder())))
+                        .orElseThrow(() ->
+                                new UserException("no member of etcd has readable data in " + dir));
+        if (agreeing.size() < members.size()) {
+            err.printf(
+                    "Warning: only %s of %s members have this cluster's data; saving that of %s%n",
+                    agreeing.size(), members.size(), best.name());
+        }
+        return best.folder();
+    }
+
+    /** A member that waits for a quorum locks its files, but doesn't change its database. */
+    private static Member copy(Member member, Path copy) throws IOException {
+        Path database = MemberData.database(member.folder());
+        Path wal = MemberData.wal(member.folder());
+        Files.createDirectories(MemberData.wal(copy));
+        Files.createDirectories(MemberData.database(copy).resolveSibling(""));
+        for (int i = 0; i < COPY_TRIES; i++) {
+            Files.copy(database, MemberData.database(copy), StandardCopyOption.REPLACE_EXISTING);
+            if (Files.mismatch(database, MemberData.database(copy)) < 0) {
+                for (String segment : Disk.real().list(wal)) {
+                    if (segment.endsWith(".wal")) {
+                        Files.copy(wal.resolve(segment), MemberData.wal(copy).resolve(segment));
+                    }
+                }
+                return new Member(member.name(), copy, member.clientUrl(), member.peerUrl());
+            }
+        }
+        throw new UserException(
+                member.name()
+                        + " serves no snapshot, and its database keeps changing; stop it first");
+    }
+
+    /** A damaged WAL comes last, and is reported only if that member is the best one. */
+    private static long lastIndex(Path folder) {
+        try (Backend database = SnapshotReader.database(MemberData.database(folder))) {
+            return LogReplay.read(MemberData.wal(folder), database).lastIndex();
+        } catch (DiskException e) {
+            return -1;
+        }
+    }
+}

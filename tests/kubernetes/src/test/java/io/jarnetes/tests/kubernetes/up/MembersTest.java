@@ -1,0 +1,165 @@
+package io.jarnetes.tests.kubernetes.up;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import io.jarnetes.launcher.cli.LogsCommand;
+import io.jarnetes.launcher.cli.SnapshotCommand;
+import io.jarnetes.launcher.cli.UpCommand;
+import io.jarnetes.launcher.snapshot.SnapshotFile;
+import io.jarnetes.os.Folders;
+import io.jarnetes.tests.support.Sample;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.function.ThrowingConsumer;
+import org.junit.jupiter.api.io.TempDir;
+
+/** etcd's runtime reconfiguration under {@code up}. {@code -Dscenario=NAME} chooses one. */
+@Tag("kubernetes")
+class MembersTest {
+
+    private record Scenario(String name, int members, ThrowingConsumer<MemberLab> steps) {}
+
+    private static final List<Scenario> SCENARIOS =
+            List.of(
+                    new Scenario("leader", 3, MembersTest::replaceTheLeader),
+                    new Scenario("crashes", 3, MembersTest::replaceWithCrashes),
+                    new Scenario("lost", 3, MembersTest::loseAFolder),
+                    new Scenario("scale", 1, MembersTest::growAndShrink),
+                    new Scenario("second", 1, MembersTest::addWithoutAQuorum),
+                    new Scenario("learner", 1, MembersTest::promoteWithCrashes),
+                    new Scenario("typo", 1, MembersTest::loseTheQuorumToATypo));
+
+    @TestFactory
+    Stream<DynamicTest> scenarios(@TempDir Path top) {
+        String chosen = System.getProperty("scenario", ".*");
+        return Sample.of(
+                        "changes of members",
+                        1,
+                        SCENARIOS.stream().filter(each -> each.name().matches(chosen)))
+                .map(scenario ->
+                        dynamicTest(
+                                scenario.name(),
+                                () -> {
+                                    Path home = Files.createDirectory(top.resolve(scenario.name()));
+                                    try (MemberLab lab = new MemberLab(home, scenario.members())) {
+                                        lab.write();
+                                        scenario.steps().accept(lab);
+                                    }
+                                }));
+    }
+
+    private static void replaceTheLeader(MemberLab lab) throws Exception {
+        String id = lab.id("etcd-1");
+        lab.tools().until("etcdctl move-leader " + id, text -> text.contains("transferred"));
+        lab.change("remove " + id);
+        lab.write();
+        lab.add("etcd-1", "");
+        lab.followAdvice("etcd-1", "old member's data");
+        lab.expect("etcd-1", "etcd-2", "etcd-3");
+
+        String url = MemberLab.freeUrl();
+        lab.change("update " + lab.id("etcd-2") + " --peer-urls=" + url);
+        lab.await("restarted etcd-2 at " + url);
+        lab.member("cut", "etcd-3");
+        lab.write();
+        lab.change("remove " + lab.id("etcd-3"));
+        lab.await("etcd-3 was removed");
+        lab.expect("etcd-1", "etcd-2");
+    }
+
+    private static void replaceWithCrashes(MemberLab lab) throws Exception {
+        String url = lab.listed("etcd-3", 3);
+        lab.member("stop", "etcd-3");
+        lab.change("remove " + lab.id("etcd-3"));
+        lab.crash();
+        lab.expect("etcd-1", "etcd-2");
+        Folders.delete(lab.data().resolve("etcd-3"));
+        lab.change("add etcd-3 --peer-urls=" + url);
+        // As if the kill had come before up's own record, or an earlier release had run.
+        Files.delete(lab.data().resolve("jarnetes.members"));
+        lab.crash();
+        lab.expect("etcd-1", "etcd-2", "etcd-3");
+    }
+
+    private static void loseAFolder(MemberLab lab) throws Exception {
+        lab.expect("etcd-1", "etcd-2", "etcd-3");
+        lab.member("kill", "etcd-2");
+        Folders.delete(lab.data().resolve("etcd-2"));
+        lab.write();
+        lab.crashAndAwaitReady();
+        lab.followAdvice("etcd-2", "has lost its data");
+        lab.expect("etcd-1", "etcd-2", "etcd-3");
+    }
+
+    /** The API server runs throughout, although its only first member leaves. */
+    private static void growAndShrink(MemberLab lab) throws Exception {
+        for (String name : List.of("etcd-2", "etcd-3", "etcd-5", "etcd-9")) {
+            lab.add(name, "");
+            assertThat(lab.member("start", name)).contains(lab.listed(name, 4));
+            lab.write();
+        }
+        lab.expect("etcd-1", "etcd-2", "etcd-3", "etcd-5", "etcd-9");
+        for (String name : List.of("etcd-1", "etcd-3", "etcd-9", "etcd-2")) {
+            lab.change("remove " + lab.id(name));
+            lab.await(name + " was removed");
+            lab.write();
+        }
+        lab.expect("etcd-5");
+        assertThat(lab.run(new LogsCommand(), "etcd")).contains("etcd-9 | ");
+        assertThat(lab.run(new LogsCommand(), "kube-apiserver"))
+                .containsOnlyOnce("Serving securely");
+        assertThat(lab.run(new UpCommand(), "--print-commands"))
+                .containsOnlyOnce("--name=etcd-")
+                .contains("--name=etcd-5", "--etcd-servers=" + lab.listed("etcd-5", 4) + " ");
+        lab.run(new SnapshotCommand(), "save", "one");
+        lab.run(new SnapshotCommand(), "restore", "one");
+        assertThat(lab.data().resolve("etcd-1")).doesNotExist();
+        lab.expect("etcd-5");
+    }
+
+    private static void addWithoutAQuorum(MemberLab lab) throws Exception {
+        lab.add("infra2", "");
+        lab.crash();
+        lab.await("member start etcd-2");
+        assertThat(lab.run(new SnapshotCommand(), "save")).contains("saved revision");
+        lab.followAdvice("infra2", "names etcd's members etcd-N");
+        lab.crash();
+        lab.expect("etcd-1", "etcd-2");
+    }
+
+    private static void promoteWithCrashes(MemberLab lab) throws Exception {
+        lab.add("etcd-4", "--learner");
+        lab.member("start", "etcd-4");
+        String id = lab.id("etcd-4");
+        lab.crash();
+        lab.write();
+        assertThat(lab.tools().variables().get("ETCDCTL_ENDPOINTS")).doesNotContain(",");
+        lab.change("promote " + id);
+        Files.writeString(lab.data().resolve("jarnetes.members"), "damaged");
+        lab.crash();
+        lab.expect("etcd-1", "etcd-4");
+        lab.change("remove " + lab.id("etcd-1"));
+        lab.crash();
+        lab.expect("etcd-4");
+    }
+
+    private static void loseTheQuorumToATypo(MemberLab lab) throws Exception {
+        lab.change("add etcd-2 --peer-urls=" + MemberLab.freeUrl().replace("https", "http"));
+        lab.followAdvice("etcd-2", "speak https");
+        lab.expect("etcd-1", "etcd-2");
+        lab.run(new SnapshotCommand(), "save", "two");
+        assertThat(
+                        SnapshotFile.settings(lab.data().resolve("snapshots/two.zip"))
+                                .orElseThrow()
+                                .members())
+                .isEqualTo(2);
+        lab.crash();
+        lab.expect("etcd-1", "etcd-2");
+    }
+}
