@@ -30,6 +30,10 @@
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.jarnetes</groupId>
       <artifactId>tests-support</artifactId>
       <scope>test</scope>

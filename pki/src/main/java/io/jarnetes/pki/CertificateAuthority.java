@@ -7,7 +7,6 @@ import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
-import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
@@ -107,18 +106,8 @@ public final class CertificateAuthority {
 
     /** Whether this is an authority's certificate and the key belongs to it. */
     boolean matches() {
-        byte[] sample = certificate.getSerialNumber().toByteArray();
-        try {
-            Signature signature = Signature.getInstance(Algorithm.signature(key));
-            signature.initSign(key, random);
-            signature.update(sample);
-            byte[] signed = signature.sign();
-            signature.initVerify(certificate.getPublicKey());
-            signature.update(sample);
-            return certificate.getBasicConstraints() >= 0 && signature.verify(signed);
-        } catch (GeneralSecurityException e) {
-            return false;
-        }
+        return certificate.getBasicConstraints() >= 0
+                && CertificateRules.isPair(key, certificate.getPublicKey());
     }
 
     /** Issues a certificate for a key. */

@@ -3,6 +3,7 @@ package io.jarnetes.pki;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Map;
 
 /** The folder with all that a worker needs to join a cluster, and with no other secret. */
 public record JoinFiles(Path dir) {
@@ -28,20 +29,16 @@ public record JoinFiles(Path dir) {
         String authority = PemFiles.pem(PemFiles.certificate(pki.certificate("ca")));
         PemFiles.write(dir.resolve("ca.crt"), authority, false);
         pki.writeKubeconfig(Profiles.kubeProxy(), server, dir.resolve("kube-proxy.kubeconfig"));
-        PemFiles.write(
+        Map<String, String> login = Map.of("token", TOKEN_ID + "." + tokenSecret());
+        Kubeconfig.write(
                 bootstrapKubeconfig(),
-                Kubeconfig.withToken(
-                        Kubeconfig.Context.USUAL,
-                        server,
-                        "bootstrap",
-                        authority,
-                        TOKEN_ID + "." + tokenSecret()),
+                new Kubeconfig.Content(server, authority, "bootstrap", login),
                 true);
     }
 
     /** The part of the bootstrap token after the dot. */
     public String tokenSecret() {
-        String token = Kubeconfig.read(tokenFile()).strip();
+        String token = PemFiles.text(tokenFile()).strip();
         if (!token.matches(TOKEN_ID + "\\.[a-z0-9]{" + SECRET_LENGTH + "}")) {
             throw new PkiException(
                     tokenFile() + " is damaged: delete it, and the next start creates a new token");
@@ -51,12 +48,12 @@ public record JoinFiles(Path dir) {
 
     /** The cluster's authority, in PEM. */
     public String authority() {
-        return Kubeconfig.read(dir.resolve("ca.crt"));
+        return PemFiles.text(dir.resolve("ca.crt"));
     }
 
     /** The URL at which workers reach the API server. */
     public String server() {
-        return Kubeconfig.server(bootstrapKubeconfig());
+        return new Kubeconfig(bootstrapKubeconfig()).server(authority());
     }
 
     private Path tokenFile() {

@@ -1,127 +1,290 @@
 package io.jarnetes.pki;
 
-import io.jarnetes.text.SavedText;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * A kubeconfig with everything embedded, as {@code kubectl config} writes it: cluster {@code
- * kubernetes-the-hard-way}, context {@code jarnetes}, namespace {@code default}.
+ * A kubeconfig file. People add their own clusters, users and contexts to it, so only our cluster
+ * and our user are ever changed.
  */
 final class Kubeconfig {
 
-    private static final String CLUSTER_LINE = "\n    cluster: kubernetes-the-hard-way\n";
+    static final String SERVER = "server";
+    static final String AUTHORITY = "certificate-authority";
+    static final String CERTIFICATE = "client-certificate";
+    static final String KEY = "client-key";
 
-    private Kubeconfig() {}
-
-    /**
-     * @param namespace kubectl assumes {@code default} if there is none, but Fabric8's client has
-     *     no namespace then
-     */
-    record Context(String name, String namespace) {
-
-        /** The context of new files. */
-        static final Context USUAL = new Context("jarnetes", "default");
-
-        /** The context to keep when a file is rewritten, because people's commands rely on it. */
-        static Context of(Path file) {
-            if (!Files.exists(file)) {
-                return USUAL;
-            }
-            return new Context(
-                    setting(file, "current-context").orElse(USUAL.name),
-                    setting(file, "namespace").orElse(USUAL.namespace));
-        }
-    }
-
-    static String server(Path file) {
-        return setting(file, "server")
-                .orElseThrow(() -> new PkiException(file + " has no line \"server: URL\""));
-    }
+    private static final String DATA = "-data";
+    private static final String CLUSTER = "kubernetes-the-hard-way";
+    private static final String CONTEXT = "jarnetes";
 
     /**
-     * Sets the namespace in the contexts of our cluster that have none. It only inserts lines,
-     * because people add their own users and contexts to the file.
+     * The layout of {@code kubectl config}. kubectl assumes the namespace {@code default} if there
+     * is none, but Fabric8's client doesn't.
      */
-    static void addNamespace(Path file) {
-        String text = read(file);
-        String namespace = "    namespace: " + Context.USUAL.namespace + "\n";
-        String completed =
-                text.replace(CLUSTER_LINE + "    user: ", CLUSTER_LINE + namespace + "    user: ");
-        if (!completed.equals(text)) {
-            PemFiles.write(file, completed, true);
+    private static final String LAYOUT =
+            """
+            apiVersion: v1
+            clusters:
+            - cluster:
+                certificate-authority-data: %s
+                server: %s
+              name: kubernetes-the-hard-way
+            contexts:
+            - context:
+                cluster: kubernetes-the-hard-way
+                namespace: default
+                user: %s
+              name: jarnetes
+            current-context: jarnetes
+            kind: Config
+            preferences: {}
+            users:
+            - name: %s
+              user:
+            """;
+
+    /** Reads a file that nobody has edited, which spares a start the loading of a YAML parser. */
+    private static final Pattern UNEDITED =
+            Pattern.compile(
+                    Pattern.quote(
+                                    LAYOUT
+                                            + "    client-certificate-data: %s\n    client-key-data: %s\n")
+                            .replace("%s", "\\E([^ \\n\\r\"']+)\\Q"));
+
+    private final Path file;
+    private final String text;
+    private final boolean edited;
+    private final KubeconfigEntries entries;
+
+    /**
+     * What our entries should hold.
+     *
+     * @param authority in PEM
+     * @param login the user's fields: {@code token}, or {@link #CERTIFICATE} and {@link #KEY} in
+     *     PEM
+     */
+    record Content(String server, String authority, String user, Map<String, String> login) {}
+
+    private record Field(String kind, String entry, String name, String value) {}
+
+    /**
+     * @throws PkiException if the file can't be read, or isn't a kubeconfig
+     */
+    Kubeconfig(Path file) {
+        this.file = file;
+        this.text = PemFiles.text(file);
+        Matcher parts = UNEDITED.matcher(text);
+        this.edited = !parts.matches();
+        this.entries = edited ? new KubeconfigYaml(file, text).entries() : entries(parts);
+    }
+
+    private static KubeconfigEntries entries(Matcher parts) {
+        return new KubeconfigEntries(
+                Map.of(CLUSTER, Map.of(AUTHORITY + DATA, parts.group(1), SERVER, parts.group(2))),
+                Map.of(
+                        parts.group(4),
+                        Map.of(CERTIFICATE + DATA, parts.group(5), KEY + DATA, parts.group(6))),
+                Map.of(CONTEXT, Map.of("cluster", CLUSTER, "user", parts.group(3))),
+                CONTEXT);
+    }
+
+    KubeconfigEntries entries() {
+        return entries;
+    }
+
+    boolean isEdited() {
+        return edited;
+    }
+
+    /** The name of our cluster. One that was renamed is recognized by its CA. */
+    String ourCluster(String authority) {
+        return ours(entries.clusters(), CLUSTER, AUTHORITY, authority);
+    }
+
+    /** The name of our user. One that was renamed is recognized by its certificate. */
+    String ourUser(String usual, String certificate) {
+        return ours(entries.users(), usual, CERTIFICATE, certificate);
+    }
+
+    private String ours(
+            Map<String, Map<String, String>> all, String usual, String field, String pem) {
+        if (all.containsKey(usual)) {
+            return usual;
         }
+        return all.entrySet().stream()
+                .filter(entry ->
+                        CertificateRules.sameHolder(pemOrEmpty(entry.getValue(), field), pem))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(usual);
     }
 
-    private static Optional<String> setting(Path file, String key) {
-        return read(file)
-                .lines()
-                .map(String::strip)
-                .filter(line -> line.startsWith(key + ": "))
-                .map(line -> line.substring(key.length() + 2))
-                .findFirst();
+    /** The server of our cluster; empty if it has none. */
+    String server(String authority) {
+        return entries.cluster(ourCluster(authority)).getOrDefault(SERVER, "");
     }
 
-    static String read(Path file) {
+    /** A certificate or key that an entry embeds or names; empty if it has none. */
+    String pem(Map<String, String> entry, String field) {
+        String data = entry.getOrDefault(field + DATA, "").replace("\n", "");
+        String path = entry.getOrDefault(field, "");
+        if (!data.isEmpty() && !path.isEmpty()) {
+            throw new PkiException(file + " has both " + field + " and " + field + DATA);
+        }
         try {
-            return SavedText.read(file);
-        } catch (IOException e) {
-            throw new PkiException(file + " can't be read", e);
+            return path.isEmpty()
+                    ? new String(Base64.getDecoder().decode(data), StandardCharsets.UTF_8)
+                    : PemFiles.text(file.resolveSibling(path));
+        } catch (IllegalArgumentException | PkiException e) {
+            throw new PkiException("the " + field + " of " + file + " can't be read", e);
         }
     }
 
-    static String text(
-            Context context,
-            String server,
-            String user,
-            String authority,
-            String certificate,
-            String key) {
-        return withoutCredentials(context, server, user, authority)
-                + "    client-certificate-data: %s\n    client-key-data: %s\n"
-                        .formatted(base64(certificate), base64(key));
+    private String pemOrEmpty(Map<String, String> entry, String field) {
+        return PkiException.attempt(() -> pem(entry, field)).orElse("");
     }
 
-    static String withToken(
-            Context context, String server, String user, String authority, String token) {
-        return withoutCredentials(context, server, user, authority)
-                + "    token: \"%s\"\n".formatted(token);
+    static boolean skipsVerification(Map<String, String> cluster) {
+        return "true".equals(cluster.get("insecure-skip-tls-verify"));
     }
 
-    private static String withoutCredentials(
-            Context context, String server, String user, String authority) {
-        return """
-        apiVersion: v1
-        clusters:
-        - cluster:
-            certificate-authority-data: %s
-            server: %s
-          name: kubernetes-the-hard-way
-        contexts:
-        - context:
-            cluster: kubernetes-the-hard-way
-            namespace: %s
-            user: %s
-          name: %s
-        current-context: %s
-        kind: Config
-        preferences: {}
-        users:
-        - name: %s
-          user:
-        """
-                .formatted(
-                        base64(authority),
-                        server,
-                        context.namespace(),
-                        user,
-                        context.name(),
-                        context.name(),
-                        user);
+    void setServer(String authority, String server) {
+        set(List.of(new Field("cluster", ourCluster(authority), SERVER, server)), "");
+    }
+
+    /**
+     * Creates the file, or updates our entries in it. One that isn't a kubeconfig is kept aside.
+     *
+     * @param select whether our entries must be the current context, as a component needs it
+     */
+    static void write(Path file, Content content, boolean select) {
+        Optional<Kubeconfig> old =
+                Files.exists(file)
+                        ? PkiException.attempt(() -> new Kubeconfig(file))
+                        : Optional.empty();
+        if (old.isPresent()
+                && (old.get().edited || old.get().entries.users().containsKey(content.user()))) {
+            old.get().update(content, select);
+            return;
+        }
+        PemFiles.keepAside(file);
+        StringBuilder text =
+                new StringBuilder(
+                        LAYOUT.formatted(
+                                base64(content.authority()),
+                                content.server(),
+                                content.user(),
+                                content.user()));
+        new TreeMap<>(content.login())
+                .forEach((field, value) ->
+                        text.append("    ")
+                                .append(field)
+                                .append(
+                                        field.equals("token")
+                                                ? ": \"" + value + "\""
+                                                : DATA + ": " + base64(value))
+                                .append('\n'));
+        PemFiles.write(file, text.toString(), true);
+    }
+
+    private void update(Content content, boolean select) {
+        String cluster = ourCluster(content.authority());
+        String user = ourUser(content.user(), content.login().getOrDefault(CERTIFICATE, ""));
+        List<Field> fields = new ArrayList<>();
+        fields.add(new Field("cluster", cluster, SERVER, content.server()));
+        if (!skipsVerification(entries.cluster(cluster))) {
+            fields.add(
+                    new Field("cluster", cluster, AUTHORITY + DATA, base64(content.authority())));
+        }
+        new TreeMap<>(content.login())
+                .forEach((field, value) ->
+                        fields.add(
+                                field.equals("token")
+                                        ? new Field("user", user, field, value)
+                                        : new Field("user", user, field + DATA, base64(value))));
+        boolean selected =
+                entries.current("cluster").equals(cluster) && entries.current("user").equals(user);
+        if (select ? selected : entries.hasContextFor(cluster)) {
+            set(fields, "");
+            return;
+        }
+        fields.add(new Field("context", CONTEXT, "cluster", cluster));
+        fields.add(new Field("context", CONTEXT, "namespace", "default"));
+        fields.add(new Field("context", CONTEXT, "user", user));
+        set(fields, select || entries.current("cluster").isEmpty() ? CONTEXT : "");
+    }
+
+    /**
+     * @param context becomes the current one, unless it is empty
+     */
+    private void set(List<Field> fields, String context) {
+        boolean simple =
+                !edited
+                        && context.isEmpty()
+                        && fields.stream().allMatch(field -> text.contains(lineOf(field)));
+        String changed = simple ? replaceLines(fields) : edit(fields, context);
+        if (!PemFiles.text(file).equals(text)) {
+            // kubectl has written meanwhile: the administrator's key is replaced in the background.
+            new Kubeconfig(file).set(fields, context);
+        } else if (!changed.equals(text)) {
+            PemFiles.write(PemFiles.target(file), changed, true);
+        }
+    }
+
+    private static String lineOf(Field field) {
+        return "\n    " + field.name() + ": ";
+    }
+
+    private String replaceLines(List<Field> fields) {
+        StringBuilder changed = new StringBuilder(text);
+        for (Field field : fields) {
+            int from = changed.indexOf(lineOf(field)) + lineOf(field).length();
+            changed.replace(from, changed.indexOf("\n", from), field.value());
+        }
+        return changed.toString();
+    }
+
+    private String edit(List<Field> fields, String context) {
+        KubeconfigYaml yaml = new KubeconfigYaml(file, text);
+        for (Field field : fields) {
+            yaml.set(field.kind(), field.entry(), field.name(), field.value());
+            if (field.name().endsWith(DATA)) {
+                // kubectl refuses an entry that both embeds and names a file.
+                yaml.remove(field.kind(), field.entry(), field.name().replace(DATA, ""));
+            }
+        }
+        if (!context.isEmpty()) {
+            yaml.useContext(context);
+        }
+        if (yaml.isRestructured()) {
+            PemFiles.keepAside(file);
+        }
+        return yaml.text();
+    }
+
+    /** Sets the namespace in our context, which older versions wrote without one. */
+    static void addNamespace(Path file, String user) {
+        String text = PemFiles.text(file);
+        String before = "\n    cluster: " + CLUSTER + "\n";
+        String completed = text;
+        for (String context : List.of(CONTEXT, "default")) {
+            String after = "    user: " + user + "\n  name: " + context + "\n";
+            completed =
+                    completed.replace(before + after, before + "    namespace: default\n" + after);
+        }
+        if (!completed.equals(text)) {
+            PemFiles.write(PemFiles.target(file), completed, true);
+        }
     }
 
     private static String base64(String text) {

@@ -2,6 +2,7 @@ package io.jarnetes.pki;
 
 import io.jarnetes.os.Platform;
 import io.jarnetes.text.SavedText;
+import io.jarnetes.text.pem.KeyMatch;
 import io.jarnetes.text.pem.Pem;
 import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;
@@ -9,7 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -17,7 +20,9 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPrivateKey;
+import java.util.List;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
@@ -89,30 +94,95 @@ final class PemFiles {
     }
 
     static X509Certificate certificate(Path file) {
-        return read(file, Pem::certificates).getFirst();
+        return certificates(file).getFirst();
+    }
+
+    static List<X509Certificate> certificates(Path file) {
+        return parse(text(file), file.toString(), Pem::certificates);
+    }
+
+    /** The certificates of a file, without anything else that it holds. */
+    static String chain(Path file) {
+        return certificates(file).stream().map(PemFiles::pem).collect(Collectors.joining());
+    }
+
+    static PrivateKey key(Path file) {
+        return parse(text(file), file.toString(), Pem::privateKey);
     }
 
     /** The key of a file, with its public half from the certificate. */
-    static KeyPair keys(Path file, PublicKey publicKey) {
-        PrivateKey key = read(file, Pem::privateKey);
-        if (!key.getAlgorithm().equals(publicKey.getAlgorithm())) {
+    static KeyPair keys(Path file, X509Certificate certificate) {
+        try {
+            return new KeyPair(
+                    certificate.getPublicKey(), KeyMatch.keyOf(certificate, "", text(file), ""));
+        } catch (TlsException e) {
             throw new PkiException(
                     file
-                            + " holds a key that doesn't match its certificate; delete both files,"
-                            + " and `jarnetes pki init` creates new ones");
+                            + " holds no key that matches its certificate; run `jarnetes pki repair`, or outside a data directory delete both files and run `jarnetes pki init`");
         }
-        return new KeyPair(publicKey, key);
     }
 
-    private static <T> T read(Path file, BiFunction<String, String, T> parser) {
+    static <T> T parse(String text, String name, BiFunction<String, String, T> parser) {
         try {
-            return parser.apply(
-                    SavedText.decodeLeniently(Files.readAllBytes(file)), file.toString());
+            return parser.apply(text, name);
+        } catch (TlsException e) {
+            throw new PkiException(
+                    text.isBlank() ? name + " is empty" : String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    static String text(Path file) {
+        try {
+            return SavedText.decodeLeniently(Files.readAllBytes(file));
+        } catch (NoSuchFileException e) {
+            throw new PkiException(file + " is missing");
         } catch (IOException e) {
             throw new PkiException(file + " can't be read: " + reason(e), e);
-        } catch (TlsException e) {
-            throw new PkiException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** The file to which a link leads. Writing to the link's own name would replace the link. */
+    static Path target(Path file) {
+        try {
+            return Files.isSymbolicLink(file) ? file.toRealPath() : file;
+        } catch (IOException e) {
+            throw new PkiException(file + " can't be read: " + reason(e), e);
+        }
+    }
+
+    /** Copies a file, if it exists, to {@code replaced/NAME.N} in its folder, with mode 0600. */
+    static void keepAside(Path file) {
+        if (!Files.exists(file)) {
+            return;
+        }
+        try {
+            Path folder = Files.createDirectories(file.resolveSibling("replaced"));
+            for (int number = 1; ; number++) {
+                Path kept = folder.resolve(file.getFileName() + "." + number);
+                if (!Files.exists(kept)) {
+                    keep(file, kept);
+                    return;
+                }
+                if (Files.isRegularFile(file)
+                        && Files.isRegularFile(kept)
+                        && Files.mismatch(file, kept) < 0) {
+                    return;
+                }
+            }
+        } catch (IOException e) {
+            throw new PkiException(file + " can't be kept aside: " + reason(e), e);
+        }
+    }
+
+    private static void keep(Path file, Path kept) throws IOException {
+        if (Files.isDirectory(file)) {
+            // Docker creates a directory in place of a mounted file that is missing.
+            Platform.current().rename(file, kept);
+            return;
+        }
+        byte[] content = Files.readAllBytes(file);
+        Platform.current().createPrivate(kept);
+        Files.write(kept, content, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
     }
 
     /** Writes a file completely or not at all. */
@@ -184,7 +254,7 @@ final class PemFiles {
     private static String reason(IOException e) {
         return switch (e) {
             case AccessDeniedException denied -> "permission denied";
-            case java.nio.file.NoSuchFileException missing -> "no such file or directory";
+            case NoSuchFileException missing -> "no such file or directory";
             case FileSystemException other when other.getReason() != null ->
                     String.valueOf(other.getReason());
             default -> String.valueOf(e.getMessage());

@@ -17,11 +17,15 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A directory with the keys and certificates of one cluster. */
 public final class PkiDirectory {
+
+    /** The name of the administrator's kubeconfig for other machines. */
+    public static final String REMOTE = "remote";
 
     private static final int TOKEN_BYTES = 32;
     private static final int ENCRYPTION_KEY_BYTES = 32;
@@ -113,23 +117,31 @@ public final class PkiDirectory {
         String name = which.file();
         if (!exists(name)) {
             CertificateAuthority made =
-                    CertificateAuthority.create(
-                            which.commonName(),
-                            which == Profile.Authority.CLUSTER,
-                            options.algorithm().generate(),
-                            options.validity(),
-                            clock,
-                            random);
+                    newAuthority(which, options.algorithm().generate(), options);
             made.writeTo(key(name), certificate(name));
             return made;
         }
         return load(which);
     }
 
-    private CertificateAuthority load(Profile.Authority which) {
+    CertificateAuthority newAuthority(Profile.Authority which, KeyPair keys, PkiOptions options) {
+        return CertificateAuthority.create(
+                which.commonName(),
+                which == Profile.Authority.CLUSTER,
+                keys,
+                options.validity(),
+                clock,
+                random);
+    }
+
+    CertificateAuthority load(Profile.Authority which) {
         X509Certificate certificate = PemFiles.certificate(certificate(which.file()));
-        KeyPair keys = PemFiles.keys(key(which.file()), certificate.getPublicKey());
-        return new CertificateAuthority(certificate, keys.getPrivate(), clock, random);
+        return new CertificateAuthority(
+                certificate, PemFiles.key(key(which.file())), clock, random);
+    }
+
+    Clock clock() {
+        return clock;
     }
 
     private void leaf(
@@ -147,7 +159,7 @@ public final class PkiDirectory {
             return;
         }
         if (Files.exists(kubeconfig(profile.name()))) {
-            Kubeconfig.addNamespace(kubeconfig(profile.name()));
+            Kubeconfig.addNamespace(kubeconfig(profile.name()), profile.commonName());
         } else {
             String server =
                     profile.name().equals("admin")
@@ -161,7 +173,7 @@ public final class PkiDirectory {
      * The administrator always gets an RSA key: Java clients read the administrator's kubeconfig,
      * and older ones support no other keys.
      */
-    private static Algorithm algorithm(Profile profile, PkiOptions options) {
+    static Algorithm algorithm(Profile profile, PkiOptions options) {
         return isAdministrator(profile) && options.algorithm() == Algorithm.ECDSA_P256
                 ? Algorithm.RSA_2048
                 : options.algorithm();
@@ -177,17 +189,21 @@ public final class PkiDirectory {
                 .equals("RSA");
     }
 
-    private static boolean isAdministrator(Profile profile) {
+    static boolean isAdministrator(Profile profile) {
         return profile.name().equals(Profiles.admin().name());
     }
 
-    private static boolean hasKubeconfig(Profile profile) {
+    static boolean signsTokens(Profile profile) {
+        return profile.name().equals(Profiles.serviceAccounts().name());
+    }
+
+    static boolean hasKubeconfig(Profile profile) {
         return profile.authority() == Profile.Authority.CLUSTER
                 && !profile.organizations().isEmpty();
     }
 
     /**
-     * Writes a user's kubeconfig again, for a server at another address.
+     * Writes our cluster and user into a user's kubeconfig. Its other entries stay.
      *
      * @param server the URL of the API server
      */
@@ -197,28 +213,67 @@ public final class PkiDirectory {
 
     /** Writes a user's kubeconfig to another file, with mode 0600. */
     public void writeKubeconfig(Profile profile, String server, Path file) {
-        String name = profile.name();
-        X509Certificate certificate = PemFiles.certificate(certificate(name));
-        KeyPair keys = PemFiles.keys(key(name), certificate.getPublicKey());
-        String user = name.equals("admin") ? "admin" : profile.commonName();
-        String text =
-                Kubeconfig.text(
-                        Kubeconfig.Context.of(file),
-                        server,
-                        user,
-                        PemFiles.pem(
-                                PemFiles.certificate(
-                                        certificate(Profile.Authority.CLUSTER.file()))),
-                        PemFiles.pem(certificate),
-                        PemFiles.portablePem(keys));
-        PemFiles.write(file, text, true);
+        Kubeconfig.write(file, content(profile, server), false);
+    }
+
+    Kubeconfig.Content content(Profile profile, String server) {
+        Path file = certificate(profile.name());
+        KeyPair keys = PemFiles.keys(key(profile.name()), PemFiles.certificate(file));
+        return new Kubeconfig.Content(
+                server,
+                PemFiles.chain(certificate("ca")),
+                profile.commonName(),
+                Map.of(
+                        Kubeconfig.CERTIFICATE,
+                        PemFiles.chain(file),
+                        Kubeconfig.KEY,
+                        PemFiles.portablePem(keys)));
+    }
+
+    /** The cluster's CA in PEM; empty if it can't be read. */
+    String authorityText() {
+        return PkiException.attempt(() -> PemFiles.text(certificate("ca"))).orElse("");
+    }
+
+    /** The server of our cluster in a kubeconfig; empty if the file or the entry is unusable. */
+    public Optional<String> server(String name) {
+        return PkiException.attempt(() -> new Kubeconfig(kubeconfig(name)).server(authorityText()))
+                .filter(server -> !server.isEmpty());
+    }
+
+    /**
+     * Changes only the server of our cluster in a user's kubeconfig.
+     *
+     * @return the {@link #server} that it had; if it had none, nothing changes
+     */
+    public Optional<String> pointAt(Profile user, String server) {
+        Optional<String> old = hasKubeconfig(user) ? server(user.name()) : Optional.empty();
+        if (old.isPresent()) {
+            Kubeconfig.addNamespace(kubeconfig(user.name()), user.commonName());
+            if (!old.get().equals(server)) {
+                new Kubeconfig(kubeconfig(user.name())).setServer(authorityText(), server);
+            }
+        }
+        return old;
+    }
+
+    /** Whether a kubeconfig exists, and has nothing but what we have written. */
+    public boolean isUnedited(String name) {
+        return PkiException.attempt(() -> !new Kubeconfig(kubeconfig(name)).isEdited())
+                .orElse(false);
+    }
+
+    /** Puts the administrator's present credentials into the kubeconfig for other machines. */
+    void refreshRemote() {
+        server(REMOTE)
+                .ifPresent(server -> writeKubeconfig(Profiles.admin(), server, kubeconfig(REMOTE)));
     }
 
     private void writeRequest(Profile profile) {
         Path request = dir.resolve(profile.name() + ".csr");
         if (!Files.exists(request)) {
             X509Certificate certificate = PemFiles.certificate(certificate(profile.name()));
-            KeyPair keys = PemFiles.keys(key(profile.name()), certificate.getPublicKey());
+            KeyPair keys = PemFiles.keys(key(profile.name()), certificate);
             byte[] der = CertificateAuthority.request(profile, keys);
             PemFiles.write(request, Pem.text("CERTIFICATE REQUEST", der), false);
         }
@@ -280,6 +335,9 @@ public final class PkiDirectory {
                         authorities.computeIfAbsent(profile.authority(), this::signingAuthority);
                 boolean replace =
                         newKeys || (isAdministrator(profile) && !suitsEveryClient(profile));
+                if (replace) {
+                    PemFiles.keepAside(key(profile.name()));
+                }
                 renew(
                         authority,
                         profile,
@@ -330,7 +388,7 @@ public final class PkiDirectory {
         }
         if (left(authority.certificate()).isNegative()) {
             throw new PkiException(
-                    "the certificate authority %s expired on %s, so it can't renew anything: create new certificates with `jarnetes pki init` in another directory"
+                    "the certificate authority %s expired on %s, so it can't renew anything: run `jarnetes pki repair`, or outside a data directory create new certificates with `jarnetes pki init` in another directory"
                             .formatted(file, authority.certificate().getNotAfter().toInstant()));
         }
         return authority;
@@ -344,12 +402,20 @@ public final class PkiDirectory {
         X509Certificate old = PemFiles.certificate(certificate(profile.name()));
         // Keeps the names that were requested when the certificate was first made.
         Profile whole = profile.withHosts(Names.hosts(old));
-        KeyPair keys =
-                newKeys != null ? newKeys : PemFiles.keys(key(profile.name()), old.getPublicKey());
+        KeyPair keys = newKeys != null ? newKeys : PemFiles.keys(key(profile.name()), old);
         X509Certificate fresh = authority.issue(whole, keys.getPublic(), options.validity());
         PemFiles.writePair(key(profile.name()), keys, certificate(profile.name()), fresh);
         if (Files.exists(kubeconfig(profile.name()))) {
-            writeKubeconfig(profile, Kubeconfig.server(kubeconfig(profile.name())));
+            writeKubeconfig(
+                    profile,
+                    server(profile.name())
+                            .orElseThrow(() ->
+                                    new PkiException(
+                                            kubeconfig(profile.name())
+                                                    + " is damaged, or names no server for this cluster")));
+        }
+        if (isAdministrator(profile)) {
+            refreshRemote();
         }
     }
 

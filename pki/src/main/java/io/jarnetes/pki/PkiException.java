@@ -1,5 +1,8 @@
 package io.jarnetes.pki;
 
+import java.util.Optional;
+import java.util.function.Supplier;
+
 /** A certificate, key or directory that can't be made or read; the message says what to do. */
 public final class PkiException extends RuntimeException {
 
@@ -11,5 +14,24 @@ public final class PkiException extends RuntimeException {
 
     public PkiException(String message, Throwable cause) {
         super(message, cause);
+    }
+
+    /** Empty if the file that it reads is missing or damaged. */
+    static <T> Optional<T> attempt(Supplier<T> reading) {
+        try {
+            return Optional.of(reading.get());
+        } catch (PkiException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Empty if the check passes. */
+    static Optional<String> messageOf(Runnable check) {
+        try {
+            check.run();
+            return Optional.empty();
+        } catch (PkiException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
     }
 }

@@ -6,7 +6,9 @@ import static io.jarnetes.pki.Profile.Usage.CLIENT;
 import static io.jarnetes.pki.Profile.Usage.SERVER;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -164,6 +166,14 @@ public final class Profiles {
         return List.of(
                 client("apiserver-kubelet-client", CLUSTER, "kube-apiserver-kubelet-client"),
                 client("front-proxy-client", Profile.Authority.FRONT_PROXY, "front-proxy-client"));
+    }
+
+    static Map<Profile.Authority, List<Profile>> byAuthority(List<Profile> profiles) {
+        Map<Profile.Authority, List<Profile>> groups = new EnumMap<>(Profile.Authority.class);
+        for (Profile profile : profiles) {
+            groups.computeIfAbsent(profile.authority(), _ -> new ArrayList<>()).add(profile);
+        }
+        return groups;
     }
 
     private static Profile client(String file, Profile.Authority authority, String user) {

@@ -3,7 +3,8 @@
  * and etcd's own), the certificates of "Kubernetes the hard way" by their names, kubeconfigs, the
  * service accounts' key pair, and the encryption configuration. {@link
  * io.jarnetes.pki.PkiDirectory} makes, reads and renews such a directory; {@link
- * io.jarnetes.pki.CertificateAuthority} signs.
+ * io.jarnetes.pki.CertificateAuthority} signs. {@link io.jarnetes.pki.PkiCheck} finds damage, and
+ * {@link io.jarnetes.pki.PkiRepair} repairs it.
  *
  * <p>Invariants: a key file is never readable by others (mode 0600); {@code init} never overwrites
  * what is in a directory; a file is written completely or not at all.

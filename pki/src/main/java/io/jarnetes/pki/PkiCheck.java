@@ -1,0 +1,243 @@
+package io.jarnetes.pki;
+
+import io.jarnetes.text.pem.Pem;
+import io.jarnetes.text.pem.TlsException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the keys, certificates and kubeconfigs of a directory that don't work. It only reads. */
+public final class PkiCheck {
+
+    private static final String LOOPBACK = "127.0.0.1";
+
+    private final PkiDirectory pki;
+    private final URI server;
+    private final String host;
+    private final CertificateRules rules;
+
+    /**
+     * @param owner the name of the profile, or the file name of the CA
+     * @param text names the file, and never quotes a key
+     */
+    public record Fault(String owner, String text) {}
+
+    /**
+     * @param server the API server's URL
+     * @param thorough whether to compute every signature, which is slow, and finds corrupted bytes
+     */
+    public PkiCheck(PkiDirectory pki, String server, boolean thorough) {
+        this.pki = pki;
+        this.server = URI.create(server);
+        this.host = withoutBrackets(this.server.getHost());
+        this.rules = new CertificateRules(pki.clock().instant(), thorough);
+    }
+
+    /** At most one for each profile. A CA's fault stands for all that the CA has signed. */
+    public List<Fault> faults(List<Profile> profiles) {
+        List<Fault> faults = new ArrayList<>();
+        Profiles.byAuthority(profiles)
+                .forEach((authority, signed) -> {
+                    try {
+                        List<X509Certificate> trusted = requireAuthority(authority);
+                        for (Profile profile : signed) {
+                            pair(profile, trusted)
+                                    .or(() -> kubeconfig(profile, trusted))
+                                    .ifPresent(text -> faults.add(new Fault(profile.name(), text)));
+                        }
+                    } catch (PkiException e) {
+                        faults.add(new Fault(authority.file(), String.valueOf(e.getMessage())));
+                    }
+                });
+        return faults;
+    }
+
+    Optional<String> authority(Profile.Authority authority) {
+        return PkiException.messageOf(() -> requireAuthority(authority));
+    }
+
+    Optional<String> pair(Profile profile, List<X509Certificate> trusted) {
+        return PkiException.messageOf(() -> requirePair(profile, trusted));
+    }
+
+    Optional<String> kubeconfig(Profile profile, List<X509Certificate> trusted) {
+        return PkiDirectory.hasKubeconfig(profile)
+                ? PkiException.messageOf(() -> requireKubeconfig(profile, trusted))
+                : Optional.empty();
+    }
+
+    /** Returns all certificates of the CA's file; the first one signs. */
+    private List<X509Certificate> requireAuthority(Profile.Authority authority) {
+        Path file = pki.certificate(authority.file());
+        Path key = pki.key(authority.file());
+        String name = "the CA certificate " + file;
+        List<X509Certificate> trusted = PemFiles.certificates(file);
+        X509Certificate first = trusted.getFirst();
+        if (first.getBasicConstraints() < 0 && first.getVersion() >= 3) {
+            throw new PkiException(file + " isn't the certificate of a CA");
+        }
+        rules.requireKey(first, name, PemFiles.text(key), "the key " + key);
+        rules.requireCurrent(first, name);
+        return trusted;
+    }
+
+    private void requirePair(Profile profile, List<X509Certificate> trusted) {
+        Path file = pki.certificate(profile.name());
+        Path key = pki.key(profile.name());
+        if (PkiDirectory.signsTokens(profile)) {
+            requireTokenKey(file, key);
+            return;
+        }
+        String name = "the certificate " + file;
+        List<X509Certificate> chain = PemFiles.certificates(file);
+        rules.requireKey(chain.getFirst(), name, PemFiles.text(key), "the key " + key);
+        requireAccepted(chain, name, profile, trusted);
+    }
+
+    /** The API server takes only the public keys from the file, several of them in a rotation. */
+    private void requireTokenKey(Path file, Path key) {
+        List<X509Certificate> certificates = Pem.usableCertificates(PemFiles.text(file));
+        String secret = PemFiles.text(key);
+        for (X509Certificate certificate : certificates) {
+            if (rules.isKeyOf(certificate, secret)) {
+                rules.requireCurrent(certificate, "the certificate " + file);
+                return;
+            }
+        }
+        PrivateKey signing = PemFiles.parse(secret, key.toString(), Pem::privateKey);
+        try {
+            if (Pem.publicKeys(file).stream()
+                    .noneMatch(each -> CertificateRules.isPair(signing, each))) {
+                throw new PkiException("the key " + key + " doesn't match the certificate " + file);
+            }
+        } catch (TlsException e) {
+            throw new PkiException(file + " holds no certificate or public key", e);
+        }
+    }
+
+    private void requireAccepted(
+            List<X509Certificate> chain,
+            String name,
+            Profile profile,
+            List<X509Certificate> trusted) {
+        X509Certificate first = chain.getFirst();
+        rules.requireCurrent(first, name);
+        if (!rules.leadsTo(chain, trusted)) {
+            throw new PkiException(
+                    name
+                            + " isn't signed by the CA "
+                            + pki.certificate(profile.authority().file()));
+        }
+        switch (profile.name()) {
+            case "kube-api-server" -> requireServer(first, name, host);
+            case "etcd/server" -> requireServer(first, name, LOOPBACK);
+            case "etcd/peer" -> {
+                requireServer(first, name, LOOPBACK);
+                CertificateRules.requireUsage(first, name, "client");
+            }
+            default -> CertificateRules.requireUsage(first, name, "client");
+        }
+        if (PkiDirectory.hasKubeconfig(profile)) {
+            CertificateRules.requireUser(first, name, profile);
+        }
+    }
+
+    private static void requireServer(X509Certificate certificate, String name, String host) {
+        CertificateRules.requireUsage(certificate, name, "server");
+        if (ServingNames.lacksAny(certificate, List.of(host))) {
+            throw new PkiException(name + " isn't valid for " + host);
+        }
+    }
+
+    /**
+     * A component uses the current context. In the administrator's file, that is the user's choice.
+     */
+    private void requireKubeconfig(Profile profile, List<X509Certificate> trusted) {
+        Path file = pki.kubeconfig(profile.name());
+        Kubeconfig config = new Kubeconfig(file);
+        KubeconfigEntries entries = config.entries();
+        boolean admin = PkiDirectory.isAdministrator(profile);
+        String cluster =
+                admin ? config.ourCluster(pki.authorityText()) : entries.current("cluster");
+        String user =
+                admin
+                        ? config.ourUser(
+                                profile.commonName(),
+                                PemFiles.text(pki.certificate(profile.name())))
+                        : entries.current("user");
+        if (entries.cluster(cluster).isEmpty() || !entries.hasContextFor(cluster)) {
+            throw new PkiException(
+                    file + " has no " + (admin ? "" : "current ") + "context for this cluster");
+        }
+        requireCluster(file, config, entries.cluster(cluster), trusted, admin);
+        Map<String, String> login = entries.user(user);
+        String certificate = config.pem(login, Kubeconfig.CERTIFICATE);
+        if (certificate.isEmpty()) {
+            // Only the API server can judge other kinds of credentials.
+            if (Stream.of("token", "tokenFile", "exec").noneMatch(login::containsKey)) {
+                throw new PkiException(file + " has no credentials for " + profile.commonName());
+            }
+            return;
+        }
+        String name = "the client certificate in " + file;
+        List<X509Certificate> chain = PemFiles.parse(certificate, name, Pem::certificates);
+        rules.requireKey(
+                chain.getFirst(),
+                "its certificate",
+                config.pem(login, Kubeconfig.KEY),
+                "the client key in " + file);
+        requireAccepted(chain, name, profile, trusted);
+    }
+
+    private void requireCluster(
+            Path file,
+            Kubeconfig config,
+            Map<String, String> cluster,
+            List<X509Certificate> trusted,
+            boolean admin) {
+        String url = cluster.getOrDefault(Kubeconfig.SERVER, "");
+        if (!url.equals(server.toString()) && !isOtherName(url, admin)) {
+            throw new PkiException(
+                    "%s names the server \"%s\", but the API server is at %s"
+                            .formatted(file, url.replaceFirst("//.*@", "//"), server));
+        }
+        if (Kubeconfig.skipsVerification(cluster)) {
+            return;
+        }
+        X509Certificate known =
+                Pem.usableCertificates(config.pem(cluster, Kubeconfig.AUTHORITY)).stream()
+                        .filter(each ->
+                                trusted.stream()
+                                        .anyMatch(ours ->
+                                                ours.getPublicKey().equals(each.getPublicKey())))
+                        .max(Comparator.comparing(each -> each.getNotAfter().toInstant()))
+                        .orElseThrow(() ->
+                                new PkiException(
+                                        file + " doesn't trust the CA " + pki.certificate("ca")));
+        rules.requireCurrent(known, "the CA certificate in " + file);
+    }
+
+    private static String withoutBrackets(String address) {
+        return address.replace("[", "").replace("]", "");
+    }
+
+    /** The administrator may be on another machine, and use any name that the API server has. */
+    private boolean isOtherName(String url, boolean admin) {
+        List<String> names = new ArrayList<>(List.of("localhost", host));
+        if (admin) {
+            PkiException.attempt(() ->
+                            Names.hosts(PemFiles.certificate(pki.certificate("kube-api-server"))))
+                    .ifPresent(names::addAll);
+        }
+        String bare = withoutBrackets(url).replaceFirst("/$", "");
+        return names.stream()
+                .anyMatch(name -> bare.equals("https://" + name + ":" + server.getPort()));
+    }
+}
