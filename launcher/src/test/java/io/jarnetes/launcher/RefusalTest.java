@@ -9,7 +9,6 @@ import io.jarnetes.launcher.cli.UpCommand;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.up.RunningCluster;
-import io.jarnetes.tests.support.OpenSsl;
 import io.jarnetes.tests.support.TestPorts;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -252,39 +251,5 @@ class RefusalTest {
     void nothingRuns() throws Exception {
         assertThat(refusal(new EnvCommand(), "--data-dir=" + dir))
                 .startsWith("no control plane is ready on");
-    }
-
-    @Test
-    void anExpiredCertificate() throws Exception {
-        UpOptions options = UpOptions.ephemeral(dir.resolve("data")).withMembers(1).withNodes(0);
-        prepare(options);
-        Path certificate = dir.resolve("data/pki/admin.crt");
-        Process openssl =
-                new ProcessBuilder(
-                                OpenSsl.program(),
-                                "x509",
-                                "-in",
-                                "admin.crt",
-                                "-signkey",
-                                "admin.key",
-                                "-days",
-                                "-1",
-                                "-out",
-                                "admin.crt.new")
-                        .directory(dir.resolve("data/pki").toFile())
-                        .start();
-        assertThat(openssl.waitFor()).isZero();
-        Files.move(
-                dir.resolve("data/pki/admin.crt.new"),
-                certificate,
-                java.nio.file.StandardCopyOption.REPLACE_EXISTING);
-        assertThat(
-                        refusal(
-                                new UpCommand(),
-                                "--ephemeral-ports",
-                                "--members=1",
-                                "--nodes=0",
-                                "--data-dir=" + dir.resolve("data")))
-                .contains("admin.crt expired on", "jarnetes pki renew");
     }
 }

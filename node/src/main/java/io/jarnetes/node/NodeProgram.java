@@ -113,7 +113,7 @@ public final class NodeProgram implements Program {
                         SimulatedNodesConfig.KUBELET_VERSION,
                         volumes.get().isEmpty()
                                 ? null
-                                : KubeConfig.load(Path.of(volumes.get()), log),
+                                : KubeConfig.loadAdministrator(Path.of(volumes.get()), log),
                         logAddress(),
                         tainted.get(),
                         checkPods.get());

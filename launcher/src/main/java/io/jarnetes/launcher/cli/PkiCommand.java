@@ -5,7 +5,9 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.output.Columns;
 import io.jarnetes.base.output.Suggestion;
 import io.jarnetes.base.output.Terminal;
+import io.jarnetes.launcher.keys.KeyRepair;
 import io.jarnetes.launcher.network.Hosts;
+import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.Algorithm;
 import io.jarnetes.pki.Names;
@@ -26,7 +28,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** {@code jarnetes pki init|inspect|renew}. */
+/** {@code jarnetes pki init|inspect|renew|repair}. */
 public final class PkiCommand extends OwnCommand {
 
     private static final String USAGE =
@@ -35,6 +37,7 @@ public final class PkiCommand extends OwnCommand {
               jarnetes pki init --out DIR [--san NAME,...] [--days N] [--algorithm ALGORITHM]
               jarnetes pki inspect DIR
               jarnetes pki renew DIR [--san NAME,...] [--days N] [--new-keys]
+              jarnetes pki repair [--data-dir DIR] [--delete-unreadable]
             """;
 
     /**
@@ -75,13 +78,26 @@ public final class PkiCommand extends OwnCommand {
                     "The API server's URL in all kubeconfigs; without it, new ones get https://127.0.0.1:6443 for"
                             + " the administrator and https://kube-apiserver:6443 for the others.");
     private final Flag<Boolean> newKeys = flags.bool("new-keys", false, "Create new keys, too.");
+    private final Flag<String> dataDir =
+            flags.dataDir(
+                    "The directory given to `up`, whose damaged files are replaced and kept aside.");
+    private final Flag<Boolean> deleteUnreadable =
+            flags.bool(
+                    "delete-unreadable",
+                    false,
+                    "Delete the Secrets and other objects that no known key decrypts.");
 
     /** The flags of each subcommand. */
     private final Map<String, List<Flag<?>>> allowed =
             Map.of(
-                    "init", List.of(out, san, days, algorithm, nodes, server),
-                    "inspect", List.of(),
-                    "renew", List.of(san, days, algorithm, nodes, server, newKeys));
+                    "init",
+                    List.of(out, san, days, algorithm, nodes, server),
+                    "inspect",
+                    List.of(),
+                    "renew",
+                    List.of(san, days, algorithm, nodes, server, newKeys),
+                    "repair",
+                    List.of(dataDir, deleteUnreadable));
 
     public PkiCommand() {
         super("pki", USAGE);
@@ -89,7 +105,7 @@ public final class PkiCommand extends OwnCommand {
 
     @Override
     public List<String> words() {
-        return List.of("init", "inspect", "renew");
+        return List.of("init", "inspect", "renew", "repair");
     }
 
     @Override
@@ -111,7 +127,7 @@ public final class PkiCommand extends OwnCommand {
     protected int run(Invocation invocation, List<String> words) {
         if (words.isEmpty()) {
             throw new UserException(
-                    "`pki` needs one of init, inspect and renew; `jarnetes pki --help` explains"
+                    "`pki` needs one of init, inspect, renew and repair; `jarnetes pki --help` explains"
                             + " them");
         }
         String command = words.getFirst();
@@ -120,12 +136,14 @@ public final class PkiCommand extends OwnCommand {
             throw new UserException(
                     "unknown command \"%s\"%s"
                             .formatted(
-                                    command, close.isEmpty() ? ": init, inspect or renew" : close));
+                                    command,
+                                    close.isEmpty() ? ": init, inspect, renew or repair" : close));
         }
         check(command, words);
         switch (command) {
             case "init" -> init(invocation);
             case "inspect" -> inspect(invocation, Path.of(words.get(1)));
+            case "repair" -> repair(invocation);
             default -> renew(invocation, Path.of(words.get(1)));
         }
         return 0;
@@ -133,10 +151,12 @@ public final class PkiCommand extends OwnCommand {
 
     /** Refuses a wrong number of words, and flags of the other subcommands. */
     private void check(String command, List<String> words) {
-        if (command.equals("init") && words.size() > 1) {
-            throw new UserException("`pki init` takes flags only, not \"" + words.get(1) + "\"");
+        boolean onlyFlags = command.equals("init") || command.equals("repair");
+        if (onlyFlags && words.size() > 1) {
+            throw new UserException(
+                    "`pki " + command + "` takes flags only, not \"" + words.get(1) + "\"");
         }
-        if (!command.equals("init") && words.size() != 2) {
+        if (!onlyFlags && words.size() != 2) {
             throw new UserException("`pki " + command + "` needs one directory");
         }
         for (Flag<?> flag : flags.all().all()) {
@@ -191,6 +211,12 @@ public final class PkiCommand extends OwnCommand {
             }
         }
         invocation.out().println("renewed: " + String.join(", ", renewed));
+    }
+
+    private void repair(Invocation invocation) {
+        CommandName name = CommandName.of(invocation.env());
+        new KeyRepair(OwnFlags.directory(dataDir), line -> invocation.out().println(name.in(line)))
+                .run(deleteUnreadable.get());
     }
 
     private void inspect(Invocation invocation, Path dir) {

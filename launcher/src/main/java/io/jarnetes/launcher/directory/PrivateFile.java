@@ -2,6 +2,7 @@ package io.jarnetes.launcher.directory;
 
 import io.jarnetes.os.Platform;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -10,11 +11,15 @@ public final class PrivateFile {
     private PrivateFile() {}
 
     public static void write(Path file, String text) throws IOException {
+        write(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public static void write(Path file, byte[] content) throws IOException {
         Path part = file.resolveSibling(file.getFileName() + ".part");
         Files.deleteIfExists(part);
         Platform.current().createPrivate(part);
 
-        Files.writeString(part, text);
+        Files.write(part, content);
         Platform.current().rename(part, file);
     }
 }

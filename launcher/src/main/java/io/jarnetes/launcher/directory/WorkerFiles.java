@@ -5,7 +5,6 @@ import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.JoinFiles;
 import io.jarnetes.pki.PkiDirectory;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 
@@ -39,7 +38,10 @@ public record WorkerFiles(Path dataDir) {
      */
     public void write(PkiDirectory pki, String server) {
         try {
-            Files.writeString(authenticationConfig(), AUTHENTICATION);
+            // The user may have added authenticators.
+            if (authenticationConfig().toFile().length() == 0) {
+                PrivateFile.write(authenticationConfig(), AUTHENTICATION);
+            }
         } catch (IOException e) {
             throw new UserException("the data directory can't be written: " + Sentence.of(e), e);
         }

@@ -5,12 +5,11 @@ import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
-import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.Swap;
+import io.jarnetes.launcher.keys.EncryptionFiles;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
-import io.jarnetes.text.Digests;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -18,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,31 +29,26 @@ public final class EncryptionKeys {
 
     static final String FILE = Swap.KEYS;
 
-    private static final String FORMER = "former-encryption-config-";
-
     private final Path pki;
-    private final Path lastUsed;
+    private final EncryptionFiles known;
 
     EncryptionKeys(Path dir, Remembered remembered) {
         this.pki = dir.resolve("pki");
-        this.lastUsed = remembered.encryptionConfig();
+        this.known = new EncryptionFiles(dir, remembered);
     }
 
-    /** The file that the API server gets unless a flag names another. */
     Path usual() {
-        return pki.resolve(FILE);
+        return known.usual();
     }
 
     Path lastUsed() {
-        return lastUsed;
+        return known.inUse();
     }
 
     /** The first file that decrypts everything in the store, beginning with {@code preferred}. */
     Optional<Path> find(Path preferred, StoreReader store) {
-        List<Path> files = new ArrayList<>(List.of(preferred, usual(), lastUsed));
-        Disk.real().list(pki).stream()
-                .filter(name -> name.startsWith(FORMER))
-                .forEach(name -> files.add(pki.resolve(name)));
+        List<Path> files = new ArrayList<>(List.of(preferred, usual(), lastUsed()));
+        files.addAll(known.copies());
         return files.stream().distinct().filter(file -> decrypts(file, store)).findFirst();
     }
 
@@ -100,8 +93,7 @@ public final class EncryptionKeys {
             return Optional.empty();
         }
         try {
-            byte[] digest = Digests.sha256().digest(Files.readAllBytes(usual()));
-            Path kept = pki.resolve(FORMER + HexFormat.of().formatHex(digest, 0, 6) + ".yaml");
+            Path kept = known.copyOfUsual();
             copy(usual(), kept);
             Platform.current().syncDirectory(pki);
             return Optional.of(kept);

@@ -56,9 +56,9 @@ public final class AdministratorKey implements AutoCloseable {
     }
 
     private synchronized void write(KeyPair keys) {
-        if (!closed) {
+        // Damage stays for the user to see, instead of being half overwritten.
+        if (!closed && !credentials.hasFaults()) {
             credentials.pki().replaceKeys(Profiles.admin(), credentials.pkiOptions(), keys);
-            credentials.writeRemoteKubeconfig();
         }
     }
 

@@ -2,38 +2,40 @@ package io.jarnetes.launcher.up;
 
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.WorkerOptions;
 import io.jarnetes.launcher.cluster.CommandLines;
-import io.jarnetes.launcher.directory.WorkerFiles;
+import io.jarnetes.launcher.keys.ClusterPki;
+import io.jarnetes.launcher.keys.EncryptionFiles;
 import io.jarnetes.launcher.network.BindAddress;
 import io.jarnetes.launcher.network.Hosts;
 import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.pki.Algorithm;
 import io.jarnetes.pki.PkiDirectory;
+import io.jarnetes.pki.PkiException;
 import io.jarnetes.pki.PkiOptions;
+import io.jarnetes.pki.PkiRepair;
 import io.jarnetes.pki.Profile;
 import io.jarnetes.pki.Profiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
-import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The keys, certificates and kubeconfigs in a data directory. */
 public final class Credentials {
 
-    private static final Duration VALIDITY = Duration.ofDays(PkiOptions.DEFAULT_DAYS);
-
     private final UpOptions options;
     private final CommandLines lines;
     private final PkiDirectory pki;
+    private final ClusterPki cluster;
+    private final PkiOptions pkiOptions;
     private final List<String> hosts;
     private final Optional<String> remoteServer;
+    private volatile boolean damaged;
 
     /**
      * @param inLab see {@link LabContainer}
@@ -41,20 +43,15 @@ public final class Credentials {
     public Credentials(UpOptions options, CommandLines lines, boolean inLab) {
         Hosts.checkSans(options.sans());
         BindAddress bind = BindAddress.of(options.bindAddress());
-        WorkerOptions workers = options.workers();
-        List<String> advertised =
-                workers.enabled() ? List.of(workers.host(), workers.address()) : List.of();
-        this.hosts =
-                Stream.of(bind.names(), options.sans(), advertised)
-                        .flatMap(List::stream)
-                        .distinct()
-                        .toList();
+        this.cluster = new ClusterPki(options, lines);
+        this.pkiOptions = cluster.pkiOptions();
+        this.hosts = pkiOptions.hosts();
         // Nobody else reaches the address of a container; its host is known only from --san.
         Optional<String> remote = inLab ? options.sans().stream().findFirst() : bind.remote();
         this.remoteServer = remote.map(lines::apiserverUrl);
         this.options = options;
         this.lines = lines;
-        this.pki = new PkiDirectory(lines.pki(), Clock.systemUTC(), new SecureRandom());
+        this.pki = cluster.directory();
     }
 
     public PkiDirectory pki() {
@@ -62,7 +59,7 @@ public final class Credentials {
     }
 
     List<String> nodes() {
-        return IntStream.range(0, options.nodes()).mapToObj(i -> "node-" + i).toList();
+        return cluster.nodes();
     }
 
     /** The names and addresses that the servers' certificates need, besides the usual ones. */
@@ -71,38 +68,93 @@ public final class Credentials {
     }
 
     PkiOptions pkiOptions() {
-        return new PkiOptions(
-                Algorithm.ECDSA_P256,
-                VALIDITY,
-                hosts,
-                nodes(),
-                lines.apiserverUrl(),
-                lines.apiserverUrl());
+        return pkiOptions;
     }
 
     /**
      * Creates the missing certificates and kubeconfigs, and updates those that don't fit the
-     * addresses and ports of this start.
+     * addresses and ports of this start. Other damage stays for the user to find and repair.
+     *
+     * @param existing whether the cluster has been started before
+     * @param notice is told of each repair
      */
-    public void complete() {
-        List<Profile> profiles = Profiles.all(nodes(), hosts);
-        pki.issue(pkiOptions(), profiles);
-        for (Profile profile : profiles) {
-            if (pointsElsewhere(profile)) {
-                pki.writeKubeconfig(profile, lines.apiserverUrl());
-            }
+    public void complete(boolean existing, Consumer<String> notice) {
+        List<Profile> profiles = cluster.profiles(hosts);
+        if (existing) {
+            update(profiles, notice);
+        } else {
+            pki.issue(pkiOptions, profiles);
+            pki.encryption();
+            writeRemoteKubeconfig(notice);
+            cluster.writeWorkerFiles();
         }
-        pki.encryption();
         if (options.temporary()) {
             pki.token(Profiles.admin());
         }
-        refuseExpired();
-        lackingNames().forEach(server -> pki.addNames(server, VALIDITY));
-        writeRemoteKubeconfig();
-        if (options.workers().enabled()) {
-            pki.issue(pkiOptions(), Profiles.forWorkers());
-            new WorkerFiles(options.dataDir())
-                    .write(pki, lines.apiserverUrl(options.workers().host()));
+    }
+
+    private void update(List<Profile> profiles, Consumer<String> notice) {
+        List<Runnable> steps =
+                List.of(
+                        () -> new PkiRepair(pki, pkiOptions, notice).createMissing(profiles),
+                        () -> createEncryptionConfig(notice),
+                        () -> pointKubeconfigs(profiles, notice),
+                        this::addNames,
+                        () -> writeRemoteKubeconfig(notice),
+                        cluster::writeWorkerFiles);
+        for (Runnable step : steps) {
+            try {
+                step.run();
+            } catch (PkiException e) {
+                notice.accept(String.valueOf(e.getMessage()));
+            }
+        }
+        damaged = hasFaults();
+    }
+
+    private void createEncryptionConfig(Consumer<String> notice) {
+        if (!Files.exists(pki.encryptionConfig())) {
+            EncryptionFiles.of(options.dataDir()).repairUsual(pki, notice);
+        }
+    }
+
+    /** A new port changes all kubeconfigs, so only one that differs from the rest is reported. */
+    private void pointKubeconfigs(List<Profile> profiles, Consumer<String> notice) {
+        String server = lines.apiserverUrl();
+        Map<String, String> before = new TreeMap<>();
+        for (Profile user : profiles) {
+            pki.pointAt(user, server).ifPresent(old -> before.put(user.name(), old));
+        }
+        before.forEach((name, old) -> {
+            if (!old.equals(server) && Collections.frequency(before.values(), old) == 1) {
+                notice.accept(
+                        pki.kubeconfig(name) + " named another server: changed it to " + server);
+            }
+        });
+    }
+
+    private void addNames() {
+        lackingNames().forEach(server -> pki.addNames(server, pkiOptions.validity()));
+    }
+
+    boolean hasFaults() {
+        return !cluster.faults(false).isEmpty();
+    }
+
+    /** Whether the start has found damage that is still there. */
+    boolean awaitsRepair() {
+        if (damaged && !hasFaults()) {
+            damaged = false;
+        }
+        return damaged;
+    }
+
+    /** Keeps the encryption keys with which the API server is about to start. */
+    void keepEncryptionKeys(Consumer<String> notice) {
+        try {
+            EncryptionFiles.of(options.dataDir()).keepUsual();
+        } catch (IOException e) {
+            notice.accept("no copy of the encryption keys can be kept: " + Sentence.of(e));
         }
     }
 
@@ -113,21 +165,29 @@ public final class Credentials {
                 .toList();
     }
 
-    /** Writes the administrator's kubeconfig for other machines, or deletes one that is stale. */
-    void writeRemoteKubeconfig() {
+    /**
+     * Writes the administrator's kubeconfig for other machines, or deletes a stale one that nobody
+     * has edited.
+     */
+    private void writeRemoteKubeconfig(Consumer<String> notice) {
         if (remoteServer.isPresent()) {
+            if (Files.exists(remoteKubeconfig()) && pki.server(PkiDirectory.REMOTE).isEmpty()) {
+                notice.accept(remoteKubeconfig() + " is damaged: writing it again");
+            }
             pki.writeKubeconfig(Profiles.admin(), remoteServer.get(), remoteKubeconfig());
             return;
         }
         try {
-            Files.deleteIfExists(remoteKubeconfig());
+            if (Files.exists(remoteKubeconfig()) && pki.isUnedited(PkiDirectory.REMOTE)) {
+                Files.delete(remoteKubeconfig());
+            }
         } catch (IOException e) {
             throw new UserException(remoteKubeconfig() + " can't be removed: " + Sentence.of(e), e);
         }
     }
 
     private Path remoteKubeconfig() {
-        return pki.kubeconfig("remote");
+        return pki.kubeconfig(PkiDirectory.REMOTE);
     }
 
     /** How other machines connect; empty if they can't. */
@@ -139,33 +199,6 @@ public final class Credentials {
 
     /** Whether the user has a kubeconfig with another server than that of this start. */
     boolean pointsElsewhere(Profile user) {
-        Path kubeconfig = pki.kubeconfig(user.name());
-        try {
-            return Files.exists(kubeconfig)
-                    && !Files.readString(kubeconfig)
-                            .contains("server: " + lines.apiserverUrl() + "\n");
-        } catch (IOException e) {
-            throw new UserException(kubeconfig + " can't be read: " + Sentence.of(e), e);
-        }
-    }
-
-    private void refuseExpired() {
-        for (PkiDirectory.Entry entry : pki.entries()) {
-            if (pki.left(entry.certificate()).isNegative()) {
-                boolean authority = entry.certificate().getBasicConstraints() >= 0;
-                throw new UserException(
-                        "the certificate %s expired on %s: %s"
-                                .formatted(
-                                        pki.certificate(entry.name()),
-                                        entry.certificate().getNotAfter().toInstant(),
-                                        authority
-                                                ? "it signed the others, so delete all *.crt, *.key"
-                                                        + " and *.kubeconfig below "
-                                                        + lines.pki()
-                                                        + ", and the next start creates new ones"
-                                                : "renew it with `jarnetes pki renew %s`"
-                                                        .formatted(lines.pki())));
-            }
-        }
+        return pki.server(user.name()).filter(old -> !old.equals(lines.apiserverUrl())).isPresent();
     }
 }

@@ -1,9 +1,5 @@
 package io.jarnetes.launcher.up;
 
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
-import io.jarnetes.text.pem.TlsException;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
@@ -14,19 +10,20 @@ import io.jarnetes.launcher.cluster.Readiness;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.launcher.timeout.ProgressTimeout;
 import io.jarnetes.pki.PkiDirectory;
-import java.lang.management.ManagementFactory;
-import java.time.Duration;
+import io.jarnetes.text.pem.TlsException;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /** Waits until the components that were started are ready. */
 public record ReadyWait(
         DataDirectory directory,
         CommandLines lines,
         UpOptions options,
-        PkiDirectory pki,
+        Credentials credentials,
         Components components) {
 
     private static final long LOOK_NANOS = 10_000_000;
@@ -65,21 +62,26 @@ public record ReadyWait(
 
     /** Checks everything anew, because a repair may replace certificates or all data. */
     private boolean readyBefore(CompletableFuture<?> over, StallWatch watch, long pauseNanos) {
+        PkiDirectory pki = credentials.pki();
         // Requests that still wait for an answer mustn't delay the stop or the error.
         AtomicReference<Runnable> abort = new AtomicReference<>(() -> {});
         var _ = over.thenRun(() -> Objects.requireNonNull(abort.get()).run());
         while (!over.isDone()) {
-            try (ApiProbe api = ApiProbe.administrator(lines.apiserverUrl(), pki, ApiProbe.STARTING);
+            try (ApiProbe api =
+                            ApiProbe.administrator(lines.apiserverUrl(), pki, ApiProbe.STARTING);
                     EtcdProbe etcd =
                             new EtcdProbe(
-                                    api, lines.etcdEndpoints(), options.insecureEtcd() ? null : pki)) {
+                                    api,
+                                    lines.etcdEndpoints(),
+                                    options.insecureEtcd() ? null : pki)) {
                 abort.set(() -> {
                     api.close();
                     etcd.close();
                 });
                 Readiness readiness =
                         new Readiness(api, etcd, options, lines, directory.identity(), watch);
-                while (!over.isDone() && !(readiness.look() && components.waiting().isEmpty())) {
+                while (!over.isDone()
+                        && !(readiness.look() && components.waiting().isEmpty() && keysWork(api))) {
                     LockSupport.parkNanos(pauseNanos);
                 }
                 return !over.isDone();
@@ -90,5 +92,11 @@ public record ReadyWait(
             }
         }
         return false;
+    }
+
+    /** The components run without some of the files, and without reading the Secrets. */
+    private boolean keysWork(ApiProbe api) {
+        return directory.isFresh()
+                || (!credentials.awaitsRepair() && api.get("/readyz/informer-sync").isPresent());
     }
 }

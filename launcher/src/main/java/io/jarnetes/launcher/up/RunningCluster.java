@@ -200,7 +200,7 @@ public final class RunningCluster implements AutoCloseable {
         CompletableFuture<Void> checked =
                 CompletableFuture.runAsync(
                         starts::load, task -> Thread.ofPlatform().daemon().start(task));
-        credentials.complete();
+        credentials.complete(!directory.isFresh(), progress::notice);
         try {
             checked.join();
         } catch (CompletionException e) {
@@ -231,6 +231,9 @@ public final class RunningCluster implements AutoCloseable {
         Supplier<Program> program = programs.get(line.program());
         if (program == null) {
             throw new IllegalStateException("no program " + line.program());
+        }
+        if (line.program().equals("kube-apiserver")) {
+            credentials.keepEncryptionKeys(progress::notice);
         }
         Program started = program.get();
         running.add(started);
@@ -315,7 +318,7 @@ public final class RunningCluster implements AutoCloseable {
 
     private boolean awaitReady(
             CompletableFuture<Void> stop, Progress shown, Consumer<String> notReady) {
-        return new ReadyWait(directory, lines, options, pki(), components)
+        return new ReadyWait(directory, lines, options, credentials, components)
                 .await(stop, shown, notReady);
     }
 

@@ -34,7 +34,7 @@ public final class WorkerSupport {
             Invocation invocation)
             throws IOException {
         Log log = new KlogLog(invocation.err(), false, 0, "workers.go:1");
-        KubeConfig config = KubeConfig.load(kubeconfig, log);
+        KubeConfig config = KubeConfig.loadAdministrator(kubeconfig, log);
         CompletableFuture<Void> failed = new CompletableFuture<>();
         Supervisor supervisor = new Supervisor(log, failed::completeExceptionally);
         ServerTime time = invocation.time();

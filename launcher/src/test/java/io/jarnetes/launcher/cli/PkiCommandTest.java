@@ -158,6 +158,8 @@ class PkiCommandTest {
                 .isEqualTo("`pki init` takes flags only, not \"more\"");
         assertThat(refusal("renew", dir.toString(), "--out", out))
                 .isEqualTo("`pki renew` has no flag --out");
+        assertThat(refusal("repair", "--data-dir=" + dir)).contains("isn't a data directory");
+        assertThat(refusal("repair", out)).startsWith("`pki repair` takes flags only");
         assertThat(dir).isEmptyDirectory();
         Path file = Files.writeString(dir.resolve("file"), "");
         assertThat(refusal("init", "--out", file.toString()))

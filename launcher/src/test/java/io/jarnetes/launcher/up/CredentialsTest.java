@@ -3,12 +3,14 @@ package io.jarnetes.launcher.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.base.log.Log;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cli.PkiCommand;
 import io.jarnetes.launcher.cli.UpCommand;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.pki.Names;
 import io.jarnetes.pki.PkiDirectory;
 import java.io.IOException;
@@ -100,6 +102,38 @@ class CredentialsTest {
         Map<String, String> second = files();
         prepare("NEW.example", "2001:DB8:0:0:0:0:0:1");
         assertThat(changedSince(second)).isEmpty();
+    }
+
+    @Test
+    void aStartLeavesDamageForTheRepair() throws Exception {
+        PkiDirectory pki = prepare();
+        Files.writeString(pki.certificate("kube-api-server"), "garbage");
+        Files.writeString(pki.kubeconfig("admin"), "users: [");
+        Files.delete(pki.key("etcd/ca"));
+        Map<String, String> damaged = files();
+        prepare("new.example");
+        assertThat(changedSince(damaged)).isEmpty();
+        assertThat(Commands.run(new PkiCommand(), "repair", "--data-dir=" + dir).output())
+                .contains(
+                        "kube-api-server.crt holds no certificate",
+                        "admin.kubeconfig isn't valid YAML",
+                        "ca.key is missing");
+        serversHave(pki, "new.example");
+        assertThat(Commands.run(new PkiCommand(), "repair", "--data-dir=" + dir).output())
+                .contains("need no repair");
+    }
+
+    @Test
+    void componentsIgnoreTheAdministratorsCurrentContext() throws IOException {
+        Path file = prepare().kubeconfig("admin");
+        Files.writeString(
+                file,
+                Files.readString(file).replace("user: admin", "user: ann")
+                        + "- {name: ann, user: {token: none}}\n");
+        prepare();
+        assertThat(KubeConfig.load(file).clientCertificate()).isNull();
+        assertThat(KubeConfig.loadAdministrator(file, Log.none()).clientCertificate())
+                .isEqualTo(files().get("admin.crt"));
     }
 
     @Test

@@ -78,6 +78,17 @@ public final class KubeConfig {
     }
 
     /**
+     * Reads the administrator's entries that {@code jarnetes pki} writes, or else the current
+     * context. kubectl shares that file, so its context may be another user's, or another
+     * cluster's.
+     */
+    public static KubeConfig loadAdministrator(Path file, Log log) throws IOException {
+        Optional<KubeConfig> ours =
+                KubeconfigFile.read(file, Log.none()).select("kubernetes-the-hard-way", "admin");
+        return ours.isPresent() ? ours.get() : load(file, log);
+    }
+
+    /**
      * The configuration of a program in a Pod; empty elsewhere.
      *
      * @param account usually {@link #SERVICE_ACCOUNT}

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /** A kubeconfig with all its clusters, users and contexts. */
@@ -138,6 +139,14 @@ public final class KubeconfigFile {
             throw new IOException("current-context is not set, or names no cluster");
         }
         return new KubeConfig(ClusterEntry.read(cluster), user(currentUser()));
+    }
+
+    /** Empty if the file lacks one of the two entries. */
+    Optional<KubeConfig> select(String clusterName, String userName) throws IOException {
+        Section cluster = clusters.get(clusterName);
+        return cluster == null || !hasUser(userName)
+                ? Optional.empty()
+                : Optional.of(new KubeConfig(ClusterEntry.read(cluster), user(userName)));
     }
 
     private static void require(

@@ -2,7 +2,9 @@ package io.jarnetes.apiserver.server.storage.encryption;
 
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The providers of one resource: the first one writes, and the value's prefix decides which one
@@ -19,6 +21,19 @@ public final class ProviderChain implements Transformer {
 
     ProviderChain(List<PrefixedCipher> ciphers) {
         this.ciphers = List.copyOf(ciphers);
+    }
+
+    /** One key alone; empty if the provider takes no such key. */
+    public static Optional<Transformer> of(String provider, String keyName, byte[] secret) {
+        boolean fits =
+                provider.equals("secretbox")
+                        ? secret.length == 32
+                        : provider.equals("aescbc") || provider.equals("aesgcm");
+        return fits
+                ? Optional.of(
+                        new ProviderChain(
+                                List.of(Ciphers.of(provider, keyName, secret, new SecureRandom()))))
+                : Optional.empty();
     }
 
     @Override

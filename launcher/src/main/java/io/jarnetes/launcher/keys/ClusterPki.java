@@ -1,0 +1,90 @@
+package io.jarnetes.launcher.keys;
+
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.WorkerOptions;
+import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.directory.WorkerFiles;
+import io.jarnetes.launcher.network.BindAddress;
+import io.jarnetes.pki.Algorithm;
+import io.jarnetes.pki.PkiCheck;
+import io.jarnetes.pki.PkiDirectory;
+import io.jarnetes.pki.PkiOptions;
+import io.jarnetes.pki.PkiRepair;
+import io.jarnetes.pki.Profile;
+import io.jarnetes.pki.Profiles;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The certificates and kubeconfigs that a start with these options needs. */
+public record ClusterPki(UpOptions options, CommandLines lines) {
+
+    public static ClusterPki ofLastStart(Path dir) {
+        Remembered remembered = Remembered.read(dir);
+        return new ClusterPki(remembered.lastStart(), CommandLines.ofLastStart(dir, remembered));
+    }
+
+    public PkiDirectory directory() {
+        return new PkiDirectory(lines.pki(), Clock.systemUTC(), new SecureRandom());
+    }
+
+    public List<String> nodes() {
+        return IntStream.range(0, options.nodes()).mapToObj(i -> "node-" + i).toList();
+    }
+
+    /** Its hosts are those that the servers' certificates need, besides the usual ones. */
+    public PkiOptions pkiOptions() {
+        WorkerOptions workers = options.workers();
+        List<String> advertised =
+                workers.enabled() ? List.of(workers.host(), workers.address()) : List.of();
+        List<String> hosts =
+                Stream.of(BindAddress.of(options.bindAddress()).names(), options.sans(), advertised)
+                        .flatMap(List::stream)
+                        .distinct()
+                        .toList();
+        return new PkiOptions(
+                Algorithm.ECDSA_P256,
+                Duration.ofDays(PkiOptions.DEFAULT_DAYS),
+                hosts,
+                nodes(),
+                lines.apiserverUrl(),
+                lines.apiserverUrl());
+    }
+
+    public List<Profile> profiles(List<String> hosts) {
+        List<Profile> profiles = new ArrayList<>(Profiles.all(nodes(), hosts));
+        if (options.workers().enabled()) {
+            profiles.addAll(Profiles.forWorkers());
+        }
+        return profiles;
+    }
+
+    /** See {@link PkiCheck}. */
+    public List<PkiCheck.Fault> faults(boolean thorough) {
+        return new PkiCheck(directory(), lines.apiserverUrl(), thorough)
+                .faults(profiles(List.of()));
+    }
+
+    /**
+     * @param report gets a line for each repair
+     */
+    public void repair(Consumer<String> report) {
+        PkiOptions wanted = pkiOptions();
+        new PkiRepair(directory(), wanted, report).repairAll(profiles(wanted.hosts()));
+        writeWorkerFiles();
+    }
+
+    public void writeWorkerFiles() {
+        if (options.workers().enabled()) {
+            new WorkerFiles(options.dataDir())
+                    .write(directory(), lines.apiserverUrl(options.workers().host()));
+        }
+    }
+}

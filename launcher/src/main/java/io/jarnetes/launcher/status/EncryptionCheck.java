@@ -1,0 +1,128 @@
+package io.jarnetes.launcher.status;
+
+import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.keys.ClusterPki;
+import io.jarnetes.launcher.keys.EncryptionFiles;
+import io.jarnetes.launcher.keys.UnreadableValues;
+import io.jarnetes.text.GoQuote;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds an encryption configuration that is invalid, or that can't read what etcd holds. */
+final class EncryptionCheck {
+
+    private static final String KIND = "encryption";
+    private static final String REQUESTS_FAIL =
+            "requests for these objects and their lists fail, at the latest after a restart";
+
+    private final Path dir;
+    private final EncryptionFiles files;
+    private final Cures cures;
+
+    private EncryptionCheck(Path dir, EncryptionFiles files) {
+        this.dir = dir;
+        this.files = files;
+        this.cures = new Cures(dir);
+    }
+
+    /**
+     * @param suspected whether the API server says that it can't decrypt something
+     * @param healthy whether everything else works; if not, the file is validated in any case
+     */
+    static List<Finding> findings(Path dir, boolean suspected, boolean healthy) {
+        Remembered remembered = Remembered.read(dir);
+        EncryptionFiles files = new EncryptionFiles(dir, remembered);
+        boolean askEtcd = suspected || !files.isCheckedByApiServer();
+        boolean inOtherContainer =
+                !files.inUse().startsWith(dir) && remembered.process().elsewhere();
+        if ((healthy && !askEtcd) || inOtherContainer) {
+            return List.of();
+        }
+        EncryptionCheck check = new EncryptionCheck(dir, files);
+        return EncryptionFiles.fault(files.inUse())
+                .map(check::invalidFile)
+                .or(() -> askEtcd ? check.storedValues(suspected) : Optional.empty())
+                .stream()
+                .toList();
+    }
+
+    private Finding invalidFile(String fault) {
+        String effect = "the API server can't start with it";
+        if (!files.inUse().equals(files.usual())) {
+            return new Finding(
+                    KIND, fault, List.of(effect + "; correct your file first"), List.of(restart()));
+        }
+        return new Finding(
+                KIND,
+                fault,
+                files.keys().isEmpty()
+                        ? List.of(effect, unrecoverable("stored Secrets"))
+                        : List.of(effect),
+                List.of(cures.jarnetes("pki", "repair"), restart()));
+    }
+
+    private Optional<Finding> storedValues(boolean suspected) {
+        List<UnreadableValues.Item> all;
+        try (UnreadableValues values = new UnreadableValues(ClusterPki.ofLastStart(dir), files)) {
+            all = values.find();
+        } catch (IOException e) {
+            // Other checks say why etcd can't be read.
+            return Optional.empty();
+        }
+        if (all.isEmpty()) {
+            return suspected
+                    ? Optional.of(
+                            new Finding(
+                                    KIND,
+                                    "the API server runs without the encryption keys of "
+                                            + files.inUse(),
+                                    List.of("it can't read all Secrets"),
+                                    List.of(restart())))
+                    : Optional.empty();
+        }
+        List<UnreadableValues.Item> lost =
+                all.stream().filter(UnreadableValues.Item::isLost).toList();
+        return Optional.of(
+                lost.isEmpty()
+                        ? new Finding(
+                                KIND,
+                                cause(all),
+                                List.of(
+                                        REQUESTS_FAIL,
+                                        "nothing is lost: the repair stores them again with the present configuration"),
+                                List.of(cures.jarnetes("pki", "repair"), restart()))
+                        : new Finding(
+                                KIND,
+                                cause(lost),
+                                List.of(
+                                        REQUESTS_FAIL,
+                                        unrecoverable("these Secrets or other objects"),
+                                        "otherwise the repair deletes them, and you must create them again"),
+                                List.of(
+                                        cures.jarnetes("pki", "repair", "--delete-unreadable"),
+                                        restart())));
+    }
+
+    private String cause(List<UnreadableValues.Item> items) {
+        StoredValues.Encoding encoding = StoredValues.encoding(items.getFirst().stored());
+        String needed =
+                encoding.encrypted()
+                        ? "the %s key %s that encrypted"
+                                .formatted(encoding.provider(), GoQuote.of(encoding.keyName()))
+                        : "the provider identity for the unencrypted";
+        return "the encryption configuration %s lacks %s %s"
+                .formatted(files.inUse(), needed, UnreadableValues.describe(items));
+    }
+
+    private String unrecoverable(String what) {
+        return "%s can't be recovered without the lost key; if you have its file, perhaps from a flag of an earlier start, first copy it to %s.old"
+                .formatted(what, files.usual());
+    }
+
+    private String restart() {
+        return cures.jarnetes("member", "restart", "kube-apiserver");
+    }
+}
