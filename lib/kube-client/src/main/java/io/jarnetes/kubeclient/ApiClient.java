@@ -131,8 +131,8 @@ public final class ApiClient implements AutoCloseable {
      * client certificate, because the server looks at the certificate first. Closing the result
      * does nothing.
      */
-    public ApiClient withToken(Supplier<String> bearer, String agent) {
-        return new ApiClient(http, Login.bearer(bearer), agent, timeout, metrics, Use.DERIVED);
+    public ApiClient withLogin(Login other, String agent) {
+        return new ApiClient(http, other, agent, timeout, metrics, Use.DERIVED);
     }
 
     /** The same client with another time limit for requests other than watches. */

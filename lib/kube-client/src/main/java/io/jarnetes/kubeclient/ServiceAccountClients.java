@@ -1,5 +1,8 @@
 package io.jarnetes.kubeclient;
 
+import io.jarnetes.net.kubeconfig.Login;
+import java.util.List;
+import java.io.IOException;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubemodel.Json;
@@ -15,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Clients that act as ServiceAccounts of kube-system, with tokens from the TokenRequest API: what
  * {@code --use-service-account-credentials} asks for. Missing accounts are created. A token is
- * requested when it is first needed, and renewed after four fifths of its lifetime.
+ * requested when it is first needed, and renewed after four fifths of its lifetime, or when the server has refused it: its account may have been deleted, or the signing key replaced.
  */
 public final class ServiceAccountClients implements AutoCloseable {
 
@@ -50,7 +53,7 @@ public final class ServiceAccountClients implements AutoCloseable {
     /** The client that acts as {@code system:serviceaccount:kube-system:<account>}. */
     public ApiClient of(String account) {
         return clients.computeIfAbsent(
-                account, name -> connection.withToken(new Token(name), userAgent + "/" + name));
+                account, name -> connection.withLogin(new Token(name), userAgent + "/" + name));
     }
 
     /** Creates an account unless it exists. */
@@ -71,7 +74,7 @@ public final class ServiceAccountClients implements AutoCloseable {
     }
 
     /** A token that renews itself; only one thread at a time requests a new one. */
-    private final class Token implements Supplier<String> {
+    private final class Token implements Login {
 
         private final String account;
         private String token = "";
@@ -80,13 +83,21 @@ public final class ServiceAccountClients implements AutoCloseable {
         /** The same by the wall clock: a token also ages while the machine is suspended. */
         private Instant renewAtTimeOfDay = Instant.MIN;
 
+        /** Set without the lock, because the network thread must not wait for a renewal. */
+        private volatile boolean refused;
+
         Token(String account) {
             this.account = account;
         }
 
         @Override
-        public synchronized String get() {
-            if (monotonic.instant().isBefore(renewAt)
+        public List<Map.Entry<String, String>> headers() throws IOException {
+ return Login.bearer(this::current).headers(); }
+
+@Override public void answered(int status) { if (status == 401) { refused = true; } }
+
+private synchronized String current() {
+            if (!refused && monotonic.instant().isBefore(renewAt)
                     && clock.instant().isBefore(renewAtTimeOfDay)) {
                 return token;
             }
@@ -117,6 +128,7 @@ public final class ServiceAccountClients implements AutoCloseable {
                                             "spec",
                                             Json.of("expirationSeconds", TOKEN_SECONDS))));
             token = answer.token();
+refused = false;
             Instant expires = answer.expires().orElse(now.plusSeconds(TOKEN_SECONDS));
             long life = Duration.between(now, expires).toMillis();
             renewAt = asked.plusMillis(life * 4 / 5);

@@ -1,5 +1,6 @@
 package io.jarnetes.kubeclient.component;
 
+import io.jarnetes.net.kubeconfig.Login;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -112,12 +113,12 @@ class ComponentFlagsTest {
                     ApiClient client = client(endpoint.port())) {
                 assertThat(client.text("/livez")).isEqualTo("ok");
                 for (int i = 0; i < 3; i++) {
-                    assertThat(client.withToken(() -> "good", "test").text("/healthz"))
+                    assertThat(client.withLogin(Login.bearer(() -> "good"), "test").text("/healthz"))
                             .isEqualTo("ok");
                 }
                 assertThat(reviews).hasSize(2);
                 assertThatThrownBy(() -> client.text("/healthz")).hasMessageContaining("forbidden");
-                assertThatThrownBy(() -> client.withToken(() -> "bad", "test").text("/metrics"))
+                assertThatThrownBy(() -> client.withLogin(Login.bearer(() -> "bad"), "test").text("/metrics"))
                         .hasMessageContaining("Unauthorized");
             }
         }
