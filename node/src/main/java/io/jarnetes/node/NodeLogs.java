@@ -1,5 +1,6 @@
 package io.jarnetes.node;
 
+import io.jarnetes.kubemodel.simulated.Script;
 import io.jarnetes.base.tls.Subjects;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;

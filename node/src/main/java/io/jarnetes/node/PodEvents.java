@@ -1,5 +1,6 @@
 package io.jarnetes.node;
 
+import io.jarnetes.kubemodel.simulated.PodContainer;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.text.GoQuote;
 import java.time.Duration;

@@ -1,5 +1,8 @@
 package io.jarnetes.node;
 
+import io.jarnetes.kubemodel.simulated.Script;
+import io.jarnetes.kubemodel.simulated.RunTime;
+import io.jarnetes.kubemodel.simulated.PodContainer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.kubeclient.TestObjects;

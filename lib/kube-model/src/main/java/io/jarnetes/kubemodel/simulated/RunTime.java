@@ -1,9 +1,9 @@
-package io.jarnetes.node;
+package io.jarnetes.kubemodel.simulated;
 
 import io.jarnetes.kubemodel.OwnerReference;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
-import io.jarnetes.node.PodContainer.Role;
+import io.jarnetes.kubemodel.simulated.PodContainer.Role;
 import io.jarnetes.text.GoDuration;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** How long a simulated container, its hooks and its probes take, and how they end; pure. */
-final class RunTime {
+public final class RunTime {
 
     private static final String EXIT_AFTER = "jarnetes.io/exit-after";
     private static final String EXIT_CODE = "jarnetes.io/exit-code";
 
     /** The exit code of a process that SIGKILL ended. */
-    static final int KILLED = 137;
+    public static final int KILLED = 137;
 
     /** The least time of a task whose command isn't understood. */
     private static final Duration TASK_LIFE = Duration.ofSeconds(1);
@@ -35,9 +35,9 @@ final class RunTime {
     private final Script script;
 
     /**
-     * @param checks see {@link SimulatedNodesConfig#checkPods}
+     * @param checks false with {@code --check-pods=false}
      */
-    RunTime(PodContainer container, boolean checks) {
+    public RunTime(PodContainer container, boolean checks) {
         this.container = container;
         this.pod = container.pod();
         this.checks = checks;
@@ -46,12 +46,12 @@ final class RunTime {
         this.script = new Script(pause ? List.of("pause") : line);
     }
 
-    Script script() {
+    public Script script() {
         return script;
     }
 
     /** {@link Script#FOREVER} if the container keeps running. */
-    Duration life() {
+    public Duration life() {
         if (!annotation(EXIT_AFTER).isEmpty()) {
             Duration after = exitAfter();
             // Without any time, a container that doesn't back off would restart in an endless loop.
@@ -79,7 +79,7 @@ final class RunTime {
     }
 
     /** The exit code at the end of its life. */
-    int exitCode() {
+    public int exitCode() {
         Integer annotated = annotatedCode();
         return annotated != null ? annotated : checks ? script.exitCode() : 0;
     }
@@ -88,7 +88,7 @@ final class RunTime {
      * The exit code if it is stopped. A server ends well, but a sleep ignores SIGTERM, and a Job
      * must not count interrupted work as done.
      */
-    int stoppedCode() {
+    public int stoppedCode() {
         boolean sleeps = script.time().isPositive();
         boolean killed =
                 checks
@@ -100,7 +100,7 @@ final class RunTime {
     }
 
     /** The time from its start to the first run of a probe, which counts as a success. */
-    Duration delayOf(String probe) {
+    public Duration delayOf(String probe) {
         JsonNode spec = container.spec().tree();
         return Duration.ofSeconds(checks ? Trees.number(spec, 0, probe, "initialDelaySeconds") : 0);
     }
@@ -109,7 +109,7 @@ final class RunTime {
      * @param name postStart or preStop
      * @return null if it has no such hook
      */
-    @Nullable Script hook(String name) {
+    public @Nullable Script hook(String name) {
         JsonNode hook = Trees.find(container.spec().tree(), "lifecycle", name);
         if (hook == null) {
             return null;
@@ -124,22 +124,22 @@ final class RunTime {
                                 : Trees.texts(hook, "exec", "command"));
     }
 
-    Duration timeOfHook(String name) {
+    public Duration timeOfHook(String name) {
         Script hook = hook(name);
         return hook == null ? Duration.ZERO : hook.time();
     }
 
-    boolean hookFails(String name) {
+    public boolean hookFails(String name) {
         Script hook = hook(name);
         return hook != null && hook.exitCode() != 0;
     }
 
     /** Whether an annotation decides how it ends, and not its command. */
-    boolean isAnnotated() {
+    public boolean isAnnotated() {
         return !annotation(EXIT_AFTER).isEmpty() || annotatedCode() != null;
     }
 
-    List<String> invalidAnnotations() {
+    public List<String> invalidAnnotations() {
         List<String> invalid = new ArrayList<>();
         if (!annotation(EXIT_AFTER).isEmpty() && exitAfter() == null) {
             invalid.add(EXIT_AFTER + " must be a duration such as 5s");
@@ -167,11 +167,12 @@ final class RunTime {
         return code.matches("[-+]?\\d{1,9}") ? Integer.valueOf(code) : null;
     }
 
-    static Duration longer(Duration one, Duration other) {
+    public static Duration longer(Duration one, Duration other) {
         return one.compareTo(other) > 0 ? one : other;
     }
 
-    private boolean isAwaited() {
+    /** Whether {@code kubectl run -i} waits for its output. */
+    public boolean isAwaited() {
         return Trees.flag(container.spec().tree(), "stdinOnce");
     }
 

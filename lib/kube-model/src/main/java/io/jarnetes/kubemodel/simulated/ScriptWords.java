@@ -1,4 +1,4 @@
-package io.jarnetes.node;
+package io.jarnetes.kubemodel.simulated;
 
 import java.util.ArrayList;
 import java.util.List;

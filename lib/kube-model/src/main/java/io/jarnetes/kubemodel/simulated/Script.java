@@ -1,6 +1,6 @@
-package io.jarnetes.node;
+package io.jarnetes.kubemodel.simulated;
 
-import io.jarnetes.node.ScriptWords.Command;
+import io.jarnetes.kubemodel.simulated.ScriptWords.Command;
 import io.jarnetes.text.GoQuote;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,10 +16,10 @@ import java.util.regex.Pattern;
  * echo}, {@code sleep}, {@code true}, {@code false} and {@code exit}. Any other command counts as
  * an instant success, and is named in {@link #notRun}.
  */
-final class Script {
+public final class Script {
 
     /** The time of a script that never ends. */
-    static final Duration FOREVER = Duration.ofSeconds(Integer.MAX_VALUE);
+    public static final Duration FOREVER = Duration.ofSeconds(Integer.MAX_VALUE);
 
     private static final int NAMED_PROGRAMS = 5;
     private static final Pattern SHELL = Pattern.compile("(ba|a|da)?sh");
@@ -32,7 +32,7 @@ final class Script {
     private static final Pattern WAY_OUT = Pattern.compile("\\b(break|exit|exec|kill|done *&)");
 
     /** A line that the script prints, so long after its start. */
-    record Output(Duration after, String text) {}
+    public record Output(Duration after, String text) {}
 
     private final List<Output> output = new ArrayList<>();
     private final Set<String> notRun = new LinkedHashSet<>();
@@ -69,31 +69,31 @@ final class Script {
     }
 
     /** The sum of its sleeps, or {@link #FOREVER}. */
-    Duration time() {
+    public Duration time() {
         return time;
     }
 
-    int exitCode() {
+    public int exitCode() {
         return exitCode;
     }
 
     /** Whether its time and exit code are known, and not just assumed. */
-    boolean understood() {
+    public boolean understood() {
         return understood;
     }
 
     /** Whether it has a loop that nothing ends. */
-    boolean loops() {
+    public boolean loops() {
         return loops;
     }
 
     /** What it prints before the first command whose effect isn't known. */
-    List<Output> output() {
+    public List<Output> output() {
         return output;
     }
 
     /** The parts whose effects aren't known. Arguments are left out: they may be passwords. */
-    List<String> notRun() {
+    public List<String> notRun() {
         return List.copyOf(notRun);
     }
 

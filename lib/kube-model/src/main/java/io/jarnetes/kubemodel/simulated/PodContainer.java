@@ -1,4 +1,4 @@
-package io.jarnetes.node;
+package io.jarnetes.kubemodel.simulated;
 
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.parts.Container;
@@ -7,9 +7,9 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /** A container, with the part that it plays in its pod. */
-record PodContainer(Pod pod, Container spec, Role role) {
+public record PodContainer(Pod pod, Container spec, Role role) {
 
-    enum Role {
+    public enum Role {
         INIT("initContainer"),
         SIDECAR("initContainer"),
         MAIN("container"),
@@ -21,13 +21,13 @@ record PodContainer(Pod pod, Container spec, Role role) {
             this.field = field;
         }
 
-        String statusField() {
+        public String statusField() {
             return field + "Statuses";
         }
     }
 
     /** In the order in which they start. */
-    static List<PodContainer> all(Pod pod) {
+    public static List<PodContainer> all(Pod pod) {
         List<PodContainer> all = new ArrayList<>();
         for (Container init : pod.initContainers()) {
             all.add(new PodContainer(pod, init, init.sidecar() ? Role.SIDECAR : Role.INIT));
@@ -38,17 +38,17 @@ record PodContainer(Pod pod, Container spec, Role role) {
         return all;
     }
 
-    String name() {
+    public String name() {
         return spec.name();
     }
 
     /** As events refer to it. */
-    String fieldPath() {
+    public String fieldPath() {
         return "spec." + role.field + "s{" + name() + "}";
     }
 
     /** Its entry in the pod's status; missing if it has none. */
-    JsonNode status() {
+    public JsonNode status() {
         JsonNode all = pod.at("status", role.statusField());
         for (JsonNode status : all) {
             if (status.path("name").asString("").equals(name())) {
@@ -59,18 +59,18 @@ record PodContainer(Pod pod, Container spec, Role role) {
     }
 
     /** A field of its security context, or else of the pod's. */
-    JsonNode security(String field) {
+    public JsonNode security(String field) {
         JsonNode own = spec.tree().path("securityContext").path(field);
         return own.isMissingNode() || own.isNull() ? pod.at("spec", "securityContext", field) : own;
     }
 
     /** The pod as a kubelet's messages name it. */
-    String podText() {
+    public String podText() {
         return pod.name() + "_" + pod.namespace() + "(" + pod.uid() + ")";
     }
 
     /** Whether it is started again after it has ended with this code. */
-    boolean restartsAfter(int code) {
+    public boolean restartsAfter(int code) {
         if (role == Role.EPHEMERAL || role == Role.INIT && code == 0) {
             return false;
         }
@@ -81,7 +81,7 @@ record PodContainer(Pod pod, Container spec, Role role) {
     }
 
     /** The action of its first restart rule that matches an exit code; empty if none does. */
-    String ruleFor(int code) {
+    public String ruleFor(int code) {
         for (JsonNode rule : spec.tree().path("restartPolicyRules")) {
             JsonNode codes = rule.path("exitCodes");
             boolean listed =
