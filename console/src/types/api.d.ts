@@ -5,6 +5,10 @@ declare namespace Api {
     readOnly: boolean;
     command: string;
   }
+  interface Finding extends Commands {
+    cause: string;
+    effects: string[];
+  }
   interface State {
     status: "loading" | "ok" | "no-quorum" | "unreachable";
     message: string | null;
@@ -227,6 +231,7 @@ declare namespace Api {
   interface Routes {
     session: { proof: string };
     info: Info;
+    findings: { findings: Finding[] };
     "registry/tree": Tree;
     "registry/object": Value;
     "registry/raw": Raw;

@@ -1,5 +1,6 @@
 import { after, describe } from "node:test";
 import { access } from "./access.js";
+import { findings } from "./findings.js";
 import { lessons } from "./lessons.js";
 import { raft } from "./raft.js";
 import { registry } from "./registry.js";
@@ -13,6 +14,6 @@ const workshop = await openWorkshop();
 // Raft's faults come last.
 describe("the console in Chromium", () => {
   after(workshop.close);
-  for (const scenarios of [ripple, registry, lessons, shell, access, standalone, raft])
+  for (const scenarios of [ripple, findings, registry, lessons, shell, access, standalone, raft])
     scenarios(workshop);
 });

@@ -77,6 +77,7 @@ export function raft(workshop) {
     await page.reload();
     await tab.see(".trouble", "no quorum");
     await tab.see(".code", "name: kube-public");
+    await tab.see(".root-cause", /quorum|etcd-[12]/);
     await tab.visit("raft");
     await tab.press("Pause", tab.member("etcd-3"));
     await seeBadge("etcd-3", "Paused");

@@ -6,6 +6,7 @@ import { recall, remember } from "../core/storage.js";
 import { CopyButton } from "../ui/commands.js";
 import { Badge } from "../ui/controls.js";
 import { Icon } from "../ui/icon.js";
+import { Findings } from "./findings.js";
 
 /** @import { Connection } from "../core/connection.js" */
 
@@ -30,6 +31,7 @@ export function Header({ view, connection }) {
     { class: "top" },
     h("span", { class: "brand" }, h("img", { src: "logo.svg", alt: "" }), "Jarnetes"),
     h("nav", { "aria-label": t("views") }, links),
+    connection.phase === "open" && connection.info?.source.kind === "up" && h(Findings, { status: connection.state?.status }),
     connection.info?.readOnly && h(Badge, { icon: "lock" }, t("readOnly")),
     h(Status, connection),
     h(CopyButton, { text: `${location.origin}/${linkWith({})}`, label: t("share"), icon: "link" }),

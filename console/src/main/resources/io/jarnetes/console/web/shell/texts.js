@@ -24,6 +24,11 @@ export default /** @satisfies {Texts} */ ({
     "The console doesn't answer. If you have stopped it, start it again; this page reconnects by itself.",
     "主控台沒有回應。如果你停止了它，請重新啟動；這個頁面會自動重新連線。",
   ],
+  "findings.count": ["Problems: {count}", "{count} 個問題"],
+  "findings.cause": ["Cause", "原因"],
+  "findings.effect": ["Effect", "影響"],
+  "findings.next": ["Next", "下一步"],
+  "findings.unknown": ["The cluster couldn't be examined:", "無法檢查叢集："],
   locked: ["This console is locked", "主控台已鎖定"],
   lockedAdvice: [
     "Open the address that Jarnetes printed when it started, with its token.",

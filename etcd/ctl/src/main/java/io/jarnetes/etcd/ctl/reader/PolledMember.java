@@ -1,5 +1,9 @@
 package io.jarnetes.etcd.ctl.reader;
 
+import java.util.List;
+import java.io.File;
+import java.util.stream.Stream;
+import io.jarnetes.etcd.ctl.client.Security;
 import com.google.protobuf.MessageLite;
 import io.jarnetes.etcd.ctl.client.Client;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
@@ -32,6 +36,7 @@ final class PolledMember implements AutoCloseable {
     private volatile @Nullable Client client;
     private volatile @Nullable Answer answer;
     private volatile String problem = "no answer";
+private List<Long> certificateTimes = List.of();
 
     /**
      * @param earlierRevision that of the answer before, which a healthy peer has reached by now
@@ -65,11 +70,7 @@ final class PolledMember implements AutoCloseable {
 
     private void ask() {
         try {
-            if (client == null) {
-                client =
-                        new Client(
-                                config, new ClientLog(OutputStream.nullOutputStream(), false, ""));
-            }
+if (answer == null) { connect(); }
             RangeRequest request = range(FIRST_KEY, 0).setCountOnly(true).build();
             ResponseHeader header =
                     call(Methods.range(), request, config.dialTimeout()).getHeader();
@@ -86,6 +87,18 @@ final class PolledMember implements AutoCloseable {
             failed(e);
         }
     }
+
+/** A client reads its certificates once, so it is replaced when they have been repaired. */
+private void connect() {
+ Security tls = config.security();
+ List<Long> modified = tls == null ? List.of() : Stream.of(tls.certificate(), tls.key(), tls.authorities()).filter(name -> !name.isEmpty()).map(name -> new File(name).lastModified()).toList();
+ Client old = client;
+ if (old == null || !modified.equals(certificateTimes)) {
+  client = new Client(config, new ClientLog(OutputStream.nullOutputStream(), false, ""));
+  certificateTimes = modified;
+  if (old != null) { old.close(); }
+ }
+}
 
     /** Asks by a read that requires a leader, because Status may need the role root. */
     private boolean hasLeader(RangeRequest request) {

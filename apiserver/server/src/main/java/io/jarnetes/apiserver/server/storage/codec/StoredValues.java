@@ -1,5 +1,7 @@
 package io.jarnetes.apiserver.server.storage.codec;
 
+import java.util.function.Supplier;
+import java.nio.file.attribute.FileTime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jarnetes.apiserver.schema.Schema;
@@ -39,10 +41,10 @@ public final class StoredValues {
     private static final int LONGEST_PREFIX = 512;
 
     private final StoredDecoder decoder = new StoredDecoder(Schema.builtIn());
-    private final ProviderChain transformer;
+    private final Supplier<ProviderChain> keys;
 
-    private StoredValues(ProviderChain transformer) {
-        this.transformer = transformer;
+    private StoredValues(Supplier<ProviderChain> keys) {
+        this.keys = keys;
     }
 
     /**
@@ -73,7 +75,7 @@ public final class StoredValues {
 
     /** For unencrypted values. */
     public static StoredValues inClear() {
-        return new StoredValues(ProviderChain.IDENTITY);
+        return new StoredValues(() -> ProviderChain.IDENTITY);
     }
 
     /**
@@ -82,12 +84,33 @@ public final class StoredValues {
      * @throws IOException when the file can't be read or is invalid
      */
     public static StoredValues decryptedBy(Path config) throws IOException {
-        try {
-            return new StoredValues(
-                    EncryptionConfig.anyKey(
-                            config.toString(),
-                            Yaml.text(Files.readAllBytes(config)),
-                            new SecureRandom()));
+ProviderChain keys = keysIn(config);
+return new StoredValues(() -> keys);
+}
+
+/** For a reader that outlasts key rotations and repairs. While the file is missing or invalid, it keeps the keys that it has read last. */
+public static StoredValues following(Path config) { return new StoredValues(new FollowedKeys(config)::current); }
+
+private static final class FollowedKeys {
+ private final Path config;
+ private ProviderChain keys = ProviderChain.IDENTITY;
+ private @Nullable FileTime read;
+
+ FollowedKeys(Path config) { this.config = config; }
+
+ synchronized ProviderChain current() {
+  try {
+   FileTime modified = Files.getLastModifiedTime(config);
+   if (!modified.equals(read)) { keys = keysIn(config); read = modified; }
+  } catch (IOException e) {
+   // Each value that can't be decrypted names the key that it lacks.
+  }
+  return keys;
+ }
+}
+
+private static ProviderChain keysIn(Path config) throws IOException {
+try { return EncryptionConfig.anyKey(config.toString(), Yaml.text(Files.readAllBytes(config)), new SecureRandom());
         } catch (IllegalArgumentException | YamlException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -124,6 +147,7 @@ public final class StoredValues {
             throw corrupt("encrypted by the KMS plugin " + name + ", which is never called");
         }
         String how = "encrypted with the %s key %s".formatted(encoding.provider(), name);
+ProviderChain transformer = keys.get();
         try {
             byte[] plain = transformer.fromStorage(value, key).bytes();
             // AES-CBC has no checksum, so a wrong key sometimes yields noise instead of an error.

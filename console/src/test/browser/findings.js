@@ -1,0 +1,28 @@
+import assert from "node:assert/strict";
+import { scenariosIn } from "./support/scenario.js";
+
+/** @param {import("./support/workshop.js").Workshop} workshop */
+export function findings({ browser, cluster, tab }) {
+  const scenario = scenariosIn(tab);
+
+  scenario("A finding's command repairs the cluster, and the finding goes", async (openGuest) => {
+    await cluster.shell("jarnetes member stop kube-scheduler");
+    const guest = await openGuest(browser, cluster.address);
+    await guest.click(".root-cause", "kube-scheduler");
+    await cluster.shell(await guest.copy(".finding-list .command button"));
+    await guest.seeNo(".root-cause");
+  });
+
+  scenario("Findings are text, with labels in the page's language", async (openGuest) => {
+    const markup = "<img src=x onerror=alert(1)>";
+    const guest = await openGuest(browser, "about:blank", { locale: "zh-TW" });
+    const json = { findings: [{ cause: markup, effects: [markup], commands: [markup] }] };
+    await guest.page.route("**/api/findings", (route) => route.fulfill({ json }));
+    await guest.page.goto(cluster.address);
+    await guest.click(".root-cause", "1 個問題");
+    await guest.see(".finding-list", `原因${markup}影響${markup}下一步${markup}`);
+    assert.equal(await guest.page.locator(".findings img").count(), 0);
+    await guest.page.keyboard.press("Escape");
+    await guest.seeNo(".finding-list");
+  });
+}
