@@ -52,7 +52,7 @@ interface AdmissionModule {
 
     @Provides
     static MissingAddons missingAddons(ApiServerConfig config, Listers listers) {
-        boolean simulated = !config.kubelets().simulatedNodes().isEmpty();
+        boolean simulated = config.kubelets().simulatesWorkloads();
         return new MissingAddons(config.kubelets().missingAddons(), simulated, listers);
     }
 

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.admission;
 
+import tools.jackson.databind.node.ObjectNode;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
@@ -12,7 +13,7 @@ import tools.jackson.databind.JsonNode;
  * Warns whoever creates an object that nothing in this cluster acts on. Upstream has no such
  * plugin, so only {@code --missing-addons} turns it on.
  *
- * @param missing some of {@link #NAMES}, or {@link #NONE}
+ * @param missing some of {@link #NAMES} and {@link #SECOND_SCHEDULER}, or {@link #NONE}
  * @param simulated whether the nodes are simulated, so that no add-on can run in a Pod
  */
 public record MissingAddons(Set<String> missing, boolean simulated, Listers listers)
@@ -32,6 +33,9 @@ public record MissingAddons(Set<String> missing, boolean simulated, Listers list
     /** As {@code up --addons} names them. */
     public static final List<String> NAMES = List.of(METRICS, POLICY, INGRESS, BALANCER);
 
+    /** Says that the scheduler has no profile besides {@code default-scheduler}. */
+    public static final String SECOND_SCHEDULER = "second-scheduler";
+
     /** Leaves only the warnings of {@link InstalledAddons}. */
     public static final String NONE = "none";
 
@@ -47,18 +51,23 @@ public record MissingAddons(Set<String> missing, boolean simulated, Listers list
 
     @Override
     public void validate(AdmissionAttributes write) {
-        if (write.subresource().isEmpty()) {
-            // An update is warned of only if it changes the answer, as a Service's new type does.
-            warning(write, write.object())
-                    .filter(text -> !warning(write, write.oldObject()).equals(Optional.of(text)))
-                    .ifPresent(write.warnings());
-        }
-    }
+ List<String> warnings = write.subresource().isEmpty() ? warnings(write, write.object()) : List.of();
+ if (!warnings.isEmpty()) {
+  // An update is warned of only if it changes the answer, as a Service's new type does.
+  List<String> before = warnings(write, write.oldObject());
+  warnings.stream().filter(text -> !before.contains(text)).forEach(write.warnings());
+ }
+}
 
-    private Optional<String> warning(AdmissionAttributes write, @Nullable JsonNode object) {
-        if (object == null) {
-            return Optional.empty();
-        }
+private List<String> warnings(AdmissionAttributes write, @Nullable ObjectNode object) {
+ if (object == null) { return List.of(); }
+ Optional<String> addon = addon(write, object);
+ if (addon.isPresent() || !simulated) { return addon.map(List::of).orElse(List.of()); }
+ // Simulated nodes have metrics exactly when they check Pods.
+ return new SimulatedPrograms(listers, !missing.contains(METRICS), missing.contains(SECOND_SCHEDULER)).warnings(write, object);
+}
+
+private Optional<String> addon(AdmissionAttributes write, JsonNode object) {
         return switch (write.resource()) {
             case "services" -> write.group().isEmpty() ? service(object) : Optional.empty();
             case "networkpolicies" ->
@@ -75,6 +84,7 @@ public record MissingAddons(Set<String> missing, boolean simulated, Listers list
                     needsWorkers(
                             write.group().equals("snapshot.storage.k8s.io"),
                             "no CSI driver takes this snapshot");
+case "csidrivers" -> needsWorkers(write.group().equals("storage.k8s.io"), "this CSI driver isn't run");
             case "verticalpodautoscalers" ->
                     needsWorkers(
                             write.group().equals("autoscaling.k8s.io"),
@@ -139,11 +149,11 @@ public record MissingAddons(Set<String> missing, boolean simulated, Listers list
     }
 
     private Optional<String> needsWorkers(boolean applies, String effect) {
-        return applies && simulated
-                ? Optional.of(
-                        effect
-                                + ": the nodes are simulated. Use real workers: jarnetes up"
-                                + " --workers 2")
-                : Optional.empty();
-    }
+return applies && simulated ? Optional.of(useWorkers(effect)) : Optional.empty();
+}
+
+/** Completes a warning about something that simulated nodes can't do. */
+public static String useWorkers(String effect) {
+ return effect + ": the nodes are simulated. Use real workers: jarnetes up --workers 2";
+}
 }

@@ -53,6 +53,7 @@ public final class ResourceHandler implements ApiHandler {
     private final WriteVerbs writes;
     private final DeleteVerbs deletes;
     private final @Nullable ConnectVerbs connects;
+    private final @Nullable KubeadmObjects kubeadm;
     private final ListForms forms = new ListForms();
 
     /**
@@ -77,6 +78,7 @@ public final class ResourceHandler implements ApiHandler {
         this.registry = registry;
         this.connects =
                 connections == null ? null : new ConnectVerbs(connections, admission, authorizer);
+this.kubeadm = connections == null || connections.kubelets().missingAddons().isEmpty() ? null : new KubeadmObjects(registry, connections.kubelets());
         this.codec = codec;
         this.converter = converter;
         this.tables = tables;
@@ -120,9 +122,11 @@ public final class ResourceHandler implements ApiHandler {
         if (deprecated != null) {
             response.addHeader("Warning", Warnings.header(deprecated));
         }
+if (kubeadm != null && route == Route.LIST) { kubeadm.listed(request).ifPresent(warnings); }
         try {
             run(route, request, response, warnings, snapshot, definition);
         } catch (ApiException refused) {
+if (kubeadm != null && refused.is("NotFound")) { kubeadm.notFound(request).ifPresent(warnings); }
             warnings.headers().forEach(each -> response.addHeader(each.getKey(), each.getValue()));
             throw refused;
         }

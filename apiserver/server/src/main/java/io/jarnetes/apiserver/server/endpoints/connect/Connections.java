@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.endpoints.connect;
 
+import io.jarnetes.apiserver.server.nodes.KubeletConfig;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.endpoints.request.Forwarding;
@@ -15,6 +16,7 @@ import java.util.random.RandomGenerator;
 public final class Connections {
 
     private final Forwarding forwarding;
+    private final NodeRoutes nodes;
     private final PodLogs logs;
     private final PodStreams streams;
     private final ProxyBackends backends;
@@ -26,10 +28,13 @@ public final class Connections {
     public Connections(
             Listers listers, NodeRoutes nodes, Forwarding forwarding, RandomGenerator random) {
         this.forwarding = forwarding;
+        this.nodes = nodes;
         this.logs = new PodLogs(listers, nodes);
         this.streams = new PodStreams(listers, nodes);
         this.backends = new ProxyBackends(listers, nodes, random);
     }
+
+    public KubeletConfig kubelets() { return nodes.config(); }
 
     /** Whether the client asks to switch protocols. */
     public boolean isUpgrade(ApiRequest request) {
