@@ -1,5 +1,7 @@
 package io.jarnetes.console;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.probe.Problem;
 import java.io.IOException;
@@ -7,20 +9,29 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class FindingsTest {
 
-@Test void theClusterIsExaminedOnRequestAndOnceForAllTabs() throws IOException {
- AtomicLong looks = new AtomicLong();
- AtomicLong nanos = new AtomicLong();
- Findings findings = new Findings(() -> List.of(new Problem("look " + looks.incrementAndGet(), List.of(), List.of())), nanos::get);
- try (Tab tab = new Tab(true, Log.none(), _ -> findings)) {
-  assertThat(tab.error("other")).isEqualTo("not-found");
-  assertThat(looks).hasValue(0);
-  tab.get("findings");
-  assertThat(tab.get("findings").at("/findings/0/cause").asString()).isEqualTo("look 1");
-  nanos.addAndGet(Duration.ofMinutes(1).toNanos());
-  assertThat(tab.get("findings").at("/findings/0/cause").asString()).isEqualTo("look 2");
- }}
+    @Test
+    void theClusterIsExaminedOnRequestAndOnceForAllTabs() throws IOException {
+        AtomicLong looks = new AtomicLong();
+        AtomicLong nanos = new AtomicLong();
+        Findings findings =
+                new Findings(
+                        () ->
+                                List.of(
+                                        new Problem(
+                                                "look " + looks.incrementAndGet(),
+                                                List.of(),
+                                                List.of())),
+                        nanos::get);
+        try (Tab tab = new Tab(true, Log.none(), _ -> findings)) {
+            assertThat(tab.error("other")).isEqualTo("not-found");
+            assertThat(looks).hasValue(0);
+            tab.get("findings");
+            assertThat(tab.get("findings").at("/findings/0/cause").asString()).isEqualTo("look 1");
+            nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+            assertThat(tab.get("findings").at("/findings/0/cause").asString()).isEqualTo("look 2");
+        }
+    }
 }

@@ -1,11 +1,11 @@
 package io.jarnetes.node;
 
-import io.jarnetes.kubemodel.simulated.RunTime;
-import io.jarnetes.kubemodel.simulated.PodContainer;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.simulated.PodContainer;
 import io.jarnetes.kubemodel.simulated.PodContainer.Role;
+import io.jarnetes.kubemodel.simulated.RunTime;
 import io.jarnetes.text.Digests;
 import java.time.Instant;
 import tools.jackson.databind.JsonNode;

@@ -1,6 +1,5 @@
 package io.jarnetes.node;
 
-import io.jarnetes.kubemodel.simulated.Script;
 import io.jarnetes.base.tls.Subjects;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
@@ -10,6 +9,7 @@ import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.Pod;
+import io.jarnetes.kubemodel.simulated.Script;
 import io.jarnetes.net.server.ResponseWriter;
 import java.security.cert.X509Certificate;
 import java.time.Clock;

@@ -1,10 +1,10 @@
 package io.jarnetes.node;
 
-import io.jarnetes.kubemodel.simulated.Script;
-import io.jarnetes.kubemodel.simulated.RunTime;
-import io.jarnetes.kubemodel.simulated.PodContainer;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.parts.PodVolume;
+import io.jarnetes.kubemodel.simulated.PodContainer;
+import io.jarnetes.kubemodel.simulated.RunTime;
+import io.jarnetes.kubemodel.simulated.Script;
 import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.List;

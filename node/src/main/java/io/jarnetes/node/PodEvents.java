@@ -1,7 +1,7 @@
 package io.jarnetes.node;
 
-import io.jarnetes.kubemodel.simulated.PodContainer;
 import io.jarnetes.kubemodel.objects.Pod;
+import io.jarnetes.kubemodel.simulated.PodContainer;
 import io.jarnetes.text.GoQuote;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.jarnetes.node;
 
-import io.jarnetes.kubemodel.simulated.RunTime;
-import io.jarnetes.kubemodel.simulated.PodContainer;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
+import io.jarnetes.kubemodel.simulated.PodContainer;
 import io.jarnetes.kubemodel.simulated.PodContainer.Role;
+import io.jarnetes.kubemodel.simulated.RunTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

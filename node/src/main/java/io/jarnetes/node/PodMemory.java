@@ -1,7 +1,7 @@
 package io.jarnetes.node;
 
-import io.jarnetes.kubemodel.simulated.Script;
 import io.jarnetes.kubemodel.simulated.PodContainer;
+import io.jarnetes.kubemodel.simulated.Script;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

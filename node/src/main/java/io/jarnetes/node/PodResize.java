@@ -1,12 +1,12 @@
 package io.jarnetes.node;
 
-import io.jarnetes.kubemodel.simulated.PodContainer;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.parts.Container;
 import io.jarnetes.kubemodel.parts.ContainerStatus;
 import io.jarnetes.kubemodel.parts.ResizePolicy;
+import io.jarnetes.kubemodel.simulated.PodContainer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;

@@ -1,11 +1,11 @@
 package io.jarnetes.node;
 
-import io.jarnetes.kubemodel.simulated.PodContainer;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.parts.PodVolume;
+import io.jarnetes.kubemodel.simulated.PodContainer;
 import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -7,8 +7,9 @@
  *
  * <ul>
  *   <li>What a kubelet decides from API objects alone is decided here too, in its words.
- *   <li>Commands are only read ({@link io.jarnetes.kubemodel.simulated.Script}), and never run. Whatever is
- *       assumed instead is named in the container's events ({@link io.jarnetes.node.NotRun}).
+ *   <li>Commands are only read ({@link io.jarnetes.kubemodel.simulated.Script}), and never run.
+ *       Whatever is assumed instead is named in the container's events ({@link
+ *       io.jarnetes.node.NotRun}).
  *   <li>A pod that refers to no object of the user's causes no lookup.
  *   <li>A pod's status is enough to go on after a restart.
  * </ul>

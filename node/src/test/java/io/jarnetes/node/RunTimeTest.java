@@ -1,13 +1,13 @@
 package io.jarnetes.node;
 
-import io.jarnetes.kubemodel.simulated.Script;
-import io.jarnetes.kubemodel.simulated.RunTime;
-import io.jarnetes.kubemodel.simulated.PodContainer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.Pod;
+import io.jarnetes.kubemodel.simulated.PodContainer;
+import io.jarnetes.kubemodel.simulated.RunTime;
+import io.jarnetes.kubemodel.simulated.Script;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -4,6 +4,7 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.launcher.cluster.UpConsole;
 import io.jarnetes.launcher.cluster.UpConsole.Choice;
 import io.jarnetes.launcher.cluster.UpConsole.Mode;
+import io.jarnetes.launcher.status.ConsoleFindings;
 import io.jarnetes.launcher.text.UserException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,8 @@ public final class ConsoleFlags {
         }
         Choice choice =
                 new Choice(chosen, ephemeral && !port.changed() ? 0 : port.get(), port.changed());
-        return temporary && chosen == Mode.OFF ? null : new UpConsole(choice, inLab, env);
+        return temporary && chosen == Mode.OFF
+                ? null
+                : new UpConsole(choice, inLab, env, dir -> ConsoleFindings.of(dir, inLab, env));
     }
 }

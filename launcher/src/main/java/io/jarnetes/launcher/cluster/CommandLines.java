@@ -296,12 +296,18 @@ public final class CommandLines {
         if (options.workers().enabled()) {
             return workers.missingAddons();
         }
-        // The API server itself serves the metrics of simulated nodes that check Pods.
-        return MissingAddons.NAMES.stream()
-                .filter(name -> options.nodes() > 0)
-                .filter(name ->
-                        !name.equals(MissingAddons.METRICS) || !options.components().checkPods())
-                .toList();
+        if (options.nodes() == 0) {
+            return List.of();
+        }
+        List<String> missing = new ArrayList<>(MissingAddons.NAMES);
+        if (options.components().checkPods()) {
+            // The API server itself serves the metrics of simulated nodes that check Pods.
+            missing.remove(MissingAddons.METRICS);
+        }
+        if (!extra("kube-scheduler").has("config")) {
+            missing.add(MissingAddons.SECOND_SCHEDULER);
+        }
+        return missing;
     }
 
     private List<String> controllerManager() {

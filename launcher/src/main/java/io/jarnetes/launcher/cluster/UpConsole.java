@@ -5,9 +5,11 @@ import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.base.probe.Probe;
+import io.jarnetes.base.probe.Problem;
 import io.jarnetes.console.ClusterViews;
 import io.jarnetes.console.Console;
 import io.jarnetes.console.ConsoleConfig;
+import io.jarnetes.console.Findings;
 import io.jarnetes.console.Source;
 import io.jarnetes.console.StoreViews;
 import io.jarnetes.console.TokenFile;
@@ -33,7 +35,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The console of {@code up}, and the port for the commands that its buttons show. */
 public final class UpConsole {
@@ -57,14 +61,27 @@ public final class UpConsole {
     private final boolean inLab;
     private final String program;
     private final String container;
+    private final Function<Path, List<Problem>> diagnosis;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private Consumer<List<String>> onEndpoints = _ -> {};
 
-    public UpConsole(Choice choice, boolean inLab, Map<String, String> env) {
+    /**
+     * @param diagnosis examines the cluster of a data directory
+     */
+    public UpConsole(
+            Choice choice,
+            boolean inLab,
+            Map<String, String> env,
+            Function<Path, List<Problem>> diagnosis) {
+        this.diagnosis = diagnosis;
         this.choice = choice;
         this.inLab = inLab;
         program = inLab ? "jarnetes" : CommandName.of(env).text();
         container = env.getOrDefault("JARNETES_CONTAINER", "jarnetes");
+    }
+
+    public Choice choice() {
+        return choice;
     }
 
     /** A failure ends the start only if the user has asked for a port. */
@@ -170,7 +187,7 @@ public final class UpConsole {
     private synchronized List<Feature> views(
             Path dir, List<String> registryFlags, Probe probe, ConsoleConfig config) {
         EtcdAccess found = EtcdAccess.of(dir, Duration.ZERO);
-        StoredValues values = found.values();
+        StoredValues values = StoredValues.following(Objects.requireNonNull(found.encryption()));
         ClusterViews cluster = new ClusterViews(found.etcd(), values, probe, config);
         Source source = Source.up(found.etcd(), values, registryFlags);
         onEndpoints =
@@ -178,6 +195,9 @@ public final class UpConsole {
                     cluster.useEndpoints(urls);
                     ((ClusterReader) source.store()).useEndpoints(urls);
                 };
-        return List.of(cluster, new StoreViews(source, config, cluster.requests()));
+        return List.of(
+                cluster,
+                new Findings(() -> diagnosis.apply(dir), System::nanoTime),
+                new StoreViews(source, config, cluster.requests()));
     }
 }

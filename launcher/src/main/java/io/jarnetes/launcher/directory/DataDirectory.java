@@ -226,6 +226,11 @@ public final class DataDirectory implements AutoCloseable {
         remembered.adopt(identity, nodes);
     }
 
+    /** Has {@link #remember} record the flags of this start, for the next one to compare. */
+    public void startsWith(List<String> flags) {
+        remembered.setFlags(flags);
+    }
+
     /** Records what a restart must keep, and the addresses of this start. */
     public void remember(UpOptions options, Ports ports, String host) {
         try {

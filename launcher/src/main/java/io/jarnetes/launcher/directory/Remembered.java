@@ -48,6 +48,7 @@ public final class Remembered {
     private static final String CHECK_PODS = "check-pods";
     private static final String API_ONLY = "api-only";
     private static final String ARGS = "-args";
+    private static final String FLAGS = "flags";
     private static final String PROCESS = "process";
     private static final String ADVERTISE_HOST = "advertise-host";
     private static final String ADVERTISE_ADDRESS = "advertise-address";
@@ -163,6 +164,15 @@ public final class Remembered {
             values.setProperty(
                     ENCRYPTION, (file.startsWith(dir) ? dir.relativize(file) : file).toString());
         }
+    }
+
+    /** The flags of the last start; empty if it hasn't recorded them. */
+    public List<String> flags() {
+        return values.getProperty(FLAGS, "").lines().toList();
+    }
+
+    void setFlags(List<String> flags) {
+        values.setProperty(FLAGS, String.join("\n", flags));
     }
 
     /** The process that was started last. */

@@ -38,6 +38,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -76,6 +77,9 @@ public final class RunningCluster implements AutoCloseable {
     private Map<String, Supplier<Program>> usualPrograms = Map.of();
     private @Nullable Snapshots snapshots;
     private @Nullable UpConsole console;
+
+    /** False for an ordinary start, which shouldn't spend time on looking for them. */
+    private boolean mayHaveSpareNodes;
 
     private RunningCluster(
             DataDirectory directory,
@@ -136,7 +140,16 @@ public final class RunningCluster implements AutoCloseable {
             if (from != null) {
                 directory.adopt(from.identity(), placed.nodes());
             }
+            List<String> flags = StartFlags.of(placed, console == null ? null : console.choice());
+            Optional<String> difference =
+                    StartFlags.difference(Remembered.read(directory.path()), placed, flags);
+            directory.startsWith(flags);
             RunningCluster cluster = place(directory, placed, workers, inLab, progress);
+            difference.ifPresent(progress::notice);
+            cluster.mayHaveSpareNodes =
+                    difference.isPresent()
+                            || from != null
+                            || !new Swap(directory.path()).replaced().isEmpty();
             if (from != null) {
                 try (from) {
                     from.fill(directory.path()).ifPresent(progress::notice);
@@ -263,7 +276,12 @@ public final class RunningCluster implements AutoCloseable {
         }
         // If this restore has repaired a start, its caller expects jarnetes.env.
         CompletableFuture.anyOf(wasReady, stop, failed()).join();
+        nameSpareNodes();
         progress.notice("ready again");
+    }
+
+    private void nameSpareNodes() {
+        SpareNodes.notice(options, apiServer(), pki()).ifPresent(progress::notice);
     }
 
     private void record(List<ComponentStatus> statuses) {
@@ -303,6 +321,9 @@ public final class RunningCluster implements AutoCloseable {
             components.ready();
             var _ = headStart.completeOnTimeout(null, HEAD_START_MILLIS, TimeUnit.MILLISECONDS);
             credentials.remoteAccess().ifPresent(progress::notice);
+            if (mayHaveSpareNodes) {
+                nameSpareNodes();
+            }
             // The members may change between reading and writing their URLs.
             synchronized (directory) {
                 directory.ready(EnvFile.text(this));

@@ -33,7 +33,8 @@ class UpConsoleTest {
 
     private UpConsole open(Mode mode, int port, boolean insists) throws IOException {
         Files.createDirectories(dir.resolve("logs"));
-        UpConsole console = new UpConsole(new Choice(mode, port, insists), false, Map.of());
+        UpConsole console =
+                new UpConsole(new Choice(mode, port, insists), false, Map.of(), _ -> List.of());
         opened.add(console);
         Components none =
                 new Components(

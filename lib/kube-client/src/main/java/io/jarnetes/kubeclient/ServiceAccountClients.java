@@ -1,24 +1,24 @@
 package io.jarnetes.kubeclient;
 
-import io.jarnetes.net.kubeconfig.Login;
-import java.util.List;
-import java.io.IOException;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.objects.access.TokenRequest;
+import io.jarnetes.net.kubeconfig.Login;
+import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Clients that act as ServiceAccounts of kube-system, with tokens from the TokenRequest API: what
  * {@code --use-service-account-credentials} asks for. Missing accounts are created. A token is
- * requested when it is first needed, and renewed after four fifths of its lifetime, or when the server has refused it: its account may have been deleted, or the signing key replaced.
+ * requested when it is first needed, and renewed after four fifths of its lifetime, or when the
+ * server has refused it: its account may have been deleted, or the signing key replaced.
  */
 public final class ServiceAccountClients implements AutoCloseable {
 
@@ -92,12 +92,19 @@ public final class ServiceAccountClients implements AutoCloseable {
 
         @Override
         public List<Map.Entry<String, String>> headers() throws IOException {
- return Login.bearer(this::current).headers(); }
+            return Login.bearer(this::current).headers();
+        }
 
-@Override public void answered(int status) { if (status == 401) { refused = true; } }
+        @Override
+        public void answered(int status) {
+            if (status == 401) {
+                refused = true;
+            }
+        }
 
-private synchronized String current() {
-            if (!refused && monotonic.instant().isBefore(renewAt)
+        private synchronized String current() {
+            if (!refused
+                    && monotonic.instant().isBefore(renewAt)
                     && clock.instant().isBefore(renewAtTimeOfDay)) {
                 return token;
             }
@@ -128,7 +135,7 @@ private synchronized String current() {
                                             "spec",
                                             Json.of("expirationSeconds", TOKEN_SECONDS))));
             token = answer.token();
-refused = false;
+            refused = false;
             Instant expires = answer.expires().orElse(now.plusSeconds(TOKEN_SECONDS));
             long life = Duration.between(now, expires).toMillis();
             renewAt = asked.plusMillis(life * 4 / 5);

@@ -1,7 +1,5 @@
 package io.jarnetes.apiserver.server;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.Eventually;
@@ -10,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the warnings about objects that nothing acts on. */
 class MissingAddonsTest {
@@ -26,15 +26,15 @@ class MissingAddonsTest {
             "{'maxReplicas': 2, 'scaleTargetRef': {'apiVersion': 'apps/v1', 'kind': 'Deployment',"
                     + " 'name': 'a'}}";
 
-private static final String PODS = "/api/v1/namespaces/default/pods";
-private static final String SYSTEM = "/api/v1/namespaces/kube-system/";
-private static final String CLAIMS = "/api/v1/namespaces/default/persistentvolumeclaims";
-private static final String APPS = "/apis/apps/v1/namespaces/default/";
-private static final String BATCH = "/apis/batch/v1/namespaces/default/";
-private static final String RBAC = "/apis/rbac.authorization.k8s.io/v1/";
-private static final String BY_KUBECTL = "?fieldManager=kubectl-create";
-private static final String GET = "kubectl get";
-private static final String SERVER = "'containers': [{'name': 'c', 'image': 'nginx'}]";
+    private static final String PODS = "/api/v1/namespaces/default/pods";
+    private static final String SYSTEM = "/api/v1/namespaces/kube-system/";
+    private static final String CLAIMS = "/api/v1/namespaces/default/persistentvolumeclaims";
+    private static final String APPS = "/apis/apps/v1/namespaces/default/";
+    private static final String BATCH = "/apis/batch/v1/namespaces/default/";
+    private static final String RBAC = "/apis/rbac.authorization.k8s.io/v1/";
+    private static final String BY_KUBECTL = "?fieldManager=kubectl-create";
+    private static final String GET = "kubectl get";
+    private static final String SERVER = "'containers': [{'name': 'c', 'image': 'nginx'}]";
 
     @TempDir Path dir;
 
@@ -61,9 +61,10 @@ private static final String SERVER = "'containers': [{'name': 'c', 'image': 'ngi
     }
 
     private static String discovery(ServedClient client, String command) throws Exception {
-return read(client, command, "/apis"); }
+        return read(client, command, "/apis");
+    }
 
-private static String read(ServedClient client, String command, String path) throws Exception {
+    private static String read(ServedClient client, String command, String path) throws Exception {
         Map<String, String> headers =
                 Map.of("Authorization", "Bearer admin", "Kubectl-Command", command);
         return client.call("GET", path, headers, "").headers().getOrDefault("warning", "");
@@ -125,118 +126,230 @@ private static String read(ServedClient client, String command, String path) thr
         }
     }
 
-private ServedApi serve(String nodes, String missing) throws Exception {
- return new ServedApi(dir, "--simulated-nodes=" + nodes, "--missing-addons=" + missing, "--disable-admission-plugins=ServiceAccount");
-}
+    private ServedApi serve(String nodes, String missing) throws Exception {
+        return new ServedApi(
+                dir,
+                "--simulated-nodes=" + nodes,
+                "--missing-addons=" + missing,
+                "--disable-admission-plugins=ServiceAccount");
+    }
 
-private static String task(String script, boolean awaited) {
- return "{'restartPolicy': 'Never', 'containers': [{'name': 'c', 'image': 'busybox', 'stdinOnce': %s, 'args': ['sh', '-c', '%s']}]}".formatted(awaited, script);
-}
+    private static String task(String script, boolean awaited) {
+        return "{'restartPolicy': 'Never', 'containers': [{'name': 'c', 'image': 'busybox', 'stdinOnce': %s, 'args': ['sh', '-c', '%s']}]}"
+                .formatted(awaited, script);
+    }
 
-private static String annotated(String annotation, String spec) { return "{'metadata': {'generateName': 'a', 'annotations': {%s}}, 'spec': %s}".formatted(annotation, spec); }
+    private static String annotated(String annotation, String spec) {
+        return "{'metadata': {'generateName': 'a', 'annotations': {%s}}, 'spec': %s}"
+                .formatted(annotation, spec);
+    }
 
-private static String replicas(String podFields) {
- return "'selector': {'matchLabels': {'a': 'b'}}, 'template': {'metadata': {'labels': {'a': 'b'}}, 'spec': {%s}}".formatted(podFields);
-}
+    private static String replicas(String podFields) {
+        return "'selector': {'matchLabels': {'a': 'b'}}, 'template': {'metadata': {'labels': {'a': 'b'}}, 'spec': {%s}}"
+                .formatted(podFields);
+    }
 
-private static String deploy(ServedClient client, String name, String podFields) throws Exception {
- return named(client, APPS + "deployments" + BY_KUBECTL, name, "'spec': {" + replicas(podFields) + "}");
-}
+    private static String deploy(ServedClient client, String name, String podFields)
+            throws Exception {
+        return named(
+                client,
+                APPS + "deployments" + BY_KUBECTL,
+                name,
+                "'spec': {" + replicas(podFields) + "}");
+    }
 
-private static String named(ServedClient client, String path, String name, String fields) throws Exception {
- return send(client, "POST", path, "{'metadata': {'name': '%s'}, %s}".formatted(name, fields));
-}
+    private static String named(ServedClient client, String path, String name, String fields)
+            throws Exception {
+        return send(
+                client, "POST", path, "{'metadata': {'name': '%s'}, %s}".formatted(name, fields));
+    }
 
-private static String storageClass(ServedClient client, String name, String provisioner) throws Exception {
- return named(client, "/apis/storage.k8s.io/v1/storageclasses", name, "'provisioner': '" + provisioner + "'");
-}
+    private static String storageClass(ServedClient client, String name, String provisioner)
+            throws Exception {
+        return named(
+                client,
+                "/apis/storage.k8s.io/v1/storageclasses",
+                name,
+                "'provisioner': '" + provisioner + "'");
+    }
 
-private static String claim(String className) {
- return "{'storageClassName': '%s', 'accessModes': ['ReadWriteOnce'], 'resources': {'requests': {'storage': '1Gi'}}}".formatted(className);
-}
+    private static String claim(String className) {
+        return "{'storageClassName': '%s', 'accessModes': ['ReadWriteOnce'], 'resources': {'requests': {'storage': '1Gi'}}}"
+                .formatted(className);
+    }
 
-@Test void aMadeUpResultIsNamedButNotAServerOrAnUnderstoodCommand() throws Exception {
- try (ServedApi api = serve("node-0", "ingress"); ServedClient client = new ServedClient(api.url())) {
- awaitReady(client);
- String madeUp = "exit code 0 is made up: the nodes are simulated";
- assertThat(create(client, PODS, task("wget secret", true))).contains("wget", madeUp).doesNotContain("secret");
- assertThat(create(client, PODS, task("echo $HOME", true))).contains("an echo").doesNotContain(madeUp);
- String test = task("wget web", false);
- assertThat(create(client, PODS, test)).contains("never ends");
- String job = "{'template': {'spec': " + test + "}}";
- assertThat(create(client, BATCH + "jobs", job)).contains(madeUp);
- assertThat(create(client, BATCH + "cronjobs", "{'schedule': '@daily', 'jobTemplate': {'spec': " + job + "}}")).contains(madeUp);
- assertThat(send(client, "POST", PODS, annotated("'helm.sh/hook': 'test'", test))).contains(madeUp);
- assertThat(deploy(client, "web", SERVER + ", 'initContainers': [{'name': 'i', 'image': 'i'}]")).contains(madeUp);
+    @Test
+    void aMadeUpResultIsNamedButNotAServerOrAnUnderstoodCommand() throws Exception {
+        try (ServedApi api = serve("node-0", "ingress");
+                ServedClient client = new ServedClient(api.url())) {
+            awaitReady(client);
+            String madeUp = "exit code 0 is made up: the nodes are simulated";
+            assertThat(create(client, PODS, task("wget secret", true)))
+                    .contains("wget", madeUp)
+                    .doesNotContain("secret");
+            assertThat(create(client, PODS, task("echo $HOME", true)))
+                    .contains("an echo")
+                    .doesNotContain(madeUp);
+            String test = task("wget web", false);
+            assertThat(create(client, PODS, test)).contains("never ends");
+            String job = "{'template': {'spec': " + test + "}}";
+            assertThat(create(client, BATCH + "jobs", job)).contains(madeUp);
+            assertThat(
+                            create(
+                                    client,
+                                    BATCH + "cronjobs",
+                                    "{'schedule': '@daily', 'jobTemplate': {'spec': " + job + "}}"))
+                    .contains(madeUp);
+            assertThat(send(client, "POST", PODS, annotated("'helm.sh/hook': 'test'", test)))
+                    .contains(madeUp);
+            assertThat(
+                            deploy(
+                                    client,
+                                    "web",
+                                    SERVER + ", 'initContainers': [{'name': 'i', 'image': 'i'}]"))
+                    .contains(madeUp);
 
- assertThat(send(client, "PATCH", APPS + "deployments/web", "{'spec': {'replicas': 2}}")).isEmpty();
- assertThat(send(client, "POST", PODS, annotated("'jarnetes.io/exit-after': '1s'", test))).isEmpty();
- assertThat(create(client, PODS, task("echo hi; exit 1", true))).isEmpty();
- assertThat(create(client, PODS, "{'restartPolicy': 'Never', " + SERVER + "}")).isEmpty();
- assertThat(create(client, PODS, "{'schedulerName': 'profile', " + SERVER + "}")).isEmpty();
- }}
+            assertThat(send(client, "PATCH", APPS + "deployments/web", "{'spec': {'replicas': 2}}"))
+                    .isEmpty();
+            assertThat(
+                            send(
+                                    client,
+                                    "POST",
+                                    PODS,
+                                    annotated("'jarnetes.io/exit-after': '1s'", test)))
+                    .isEmpty();
+            assertThat(create(client, PODS, task("echo hi; exit 1", true))).isEmpty();
+            assertThat(create(client, PODS, "{'restartPolicy': 'Never', " + SERVER + "}"))
+                    .isEmpty();
+            assertThat(create(client, PODS, "{'schedulerName': 'profile', " + SERVER + "}"))
+                    .isEmpty();
+        }
+    }
 
-@Test void provisionersAndSchedulersThatCannotRunAreNamed() throws Exception {
- try (ServedApi api = serve("node-0", "second-scheduler"); ServedClient client = new ServedClient(api.url())) {
- awaitReady(client);
- String ours = "jarnetes.io/simulated";
- assertThat(storageClass(client, "ours", ours)).isEmpty();
- assertThat(storageClass(client, "local", "kubernetes.io/no-provisioner")).isEmpty();
- assertThat(storageClass(client, "kind", "rancher.io/local-path")).contains(ours);
- assertThat(create(client, CLAIMS, claim("kind"))).contains("rancher.io/local-path", ours);
- assertThat(create(client, CLAIMS, claim("local-path"))).contains("no StorageClass", ours);
- assertThat(create(client, APPS + "statefulsets", "{%s, 'volumeClaimTemplates': [{'metadata': {'name': 'a'}, 'spec': %s}]}".formatted(replicas(SERVER), claim("kind")))).contains(ours);
- create(client, "/api/v1/persistentvolumes", "{'storageClassName': 'kind', 'accessModes': ['ReadWriteOnce'], 'capacity': {'storage': '1Gi'}, 'hostPath': {'path': '/a'}}");
- for (String name : List.of("kind", "ours", "local", "manual", "")) { assertThat(create(client, CLAIMS, claim(name))).as(name).isEmpty(); }
- assertThat(deploy(client, "a", SERVER + ", 'schedulerName': 'mine'")).contains("scheduler mine");
- assertThat(deploy(client, "b", SERVER)).isEmpty();
- }}
+    @Test
+    void provisionersAndSchedulersThatCannotRunAreNamed() throws Exception {
+        try (ServedApi api = serve("node-0", "second-scheduler");
+                ServedClient client = new ServedClient(api.url())) {
+            awaitReady(client);
+            String ours = "jarnetes.io/simulated";
+            assertThat(storageClass(client, "ours", ours)).isEmpty();
+            assertThat(storageClass(client, "local", "kubernetes.io/no-provisioner")).isEmpty();
+            assertThat(storageClass(client, "kind", "rancher.io/local-path")).contains(ours);
+            assertThat(create(client, CLAIMS, claim("kind")))
+                    .contains("rancher.io/local-path", ours);
+            assertThat(create(client, CLAIMS, claim("local-path")))
+                    .contains("no StorageClass", ours);
+            assertThat(
+                            create(
+                                    client,
+                                    APPS + "statefulsets",
+                                    "{%s, 'volumeClaimTemplates': [{'metadata': {'name': 'a'}, 'spec': %s}]}"
+                                            .formatted(replicas(SERVER), claim("kind"))))
+                    .contains(ours);
+            create(
+                    client,
+                    "/api/v1/persistentvolumes",
+                    "{'storageClassName': 'kind', 'accessModes': ['ReadWriteOnce'], 'capacity': {'storage': '1Gi'}, 'hostPath': {'path': '/a'}}");
+            for (String name : List.of("kind", "ours", "local", "manual", "")) {
+                assertThat(create(client, CLAIMS, claim(name))).as(name).isEmpty();
+            }
+            assertThat(deploy(client, "a", SERVER + ", 'schedulerName': 'mine'"))
+                    .contains("scheduler mine");
+            assertThat(deploy(client, "b", SERVER)).isEmpty();
+        }
+    }
 
-@Test void anOperatorIsNamedWhenItIsInstalledAndWhenItGetsAnObject() throws Exception {
- try (ServedApi api = serve("node-0", "ingress"); ServedClient client = new ServedClient(api.url())) {
- awaitReady(client);
- named(client, "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", "cats.example.com",
-   "'spec': {'group': 'example.com', 'scope': 'Cluster', 'names': {'plural': 'cats', 'kind': 'Cat'},"
-   + " 'versions': [{'name': 'v1', 'served': true, 'storage': true, 'schema': {'openAPIV3Schema': {'type': 'object'}}}]}");
- String cats = "/apis/example.com/v1/cats" + BY_KUBECTL;
- Eventually.until("cats are served", () -> client.call("GET", cats, Map.of("Authorization", "Bearer admin"), "").status() == 200);
- String cat = "{'apiVersion': 'example.com/v1', 'kind': 'Cat', 'metadata': {'generateName': 'a'}}";
- named(client, RBAC + "clusterroles", "vet", "'rules': [{'apiGroups': ['example.com'], 'resources': ['cats'], 'verbs': ['*']}]");
- named(client, RBAC + "clusterrolebindings", "vet", "'roleRef': {'kind': 'ClusterRole', 'name': 'vet'}, 'subjects': [{'kind': 'ServiceAccount', 'namespace': 'default', 'name': 'vet'}]");
- assertThat(deploy(client, "web", SERVER + ", 'serviceAccountName': 'web'")).isEmpty();
- assertThat(deploy(client, "dog-operator", SERVER)).contains("default/dog-operator isn't run");
- assertThat(send(client, "POST", cats, cat)).isEmpty();
+    @Test
+    void anOperatorIsNamedWhenItIsInstalledAndWhenItGetsAnObject() throws Exception {
+        try (ServedApi api = serve("node-0", "ingress");
+                ServedClient client = new ServedClient(api.url())) {
+            awaitReady(client);
+            named(
+                    client,
+                    "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
+                    "cats.example.com",
+                    "'spec': {'group': 'example.com', 'scope': 'Cluster', 'names': {'plural': 'cats', 'kind': 'Cat'},"
+                            + " 'versions': [{'name': 'v1', 'served': true, 'storage': true, 'schema': {'openAPIV3Schema': {'type': 'object'}}}]}");
+            String cats = "/apis/example.com/v1/cats" + BY_KUBECTL;
+            Eventually.until(
+                    "cats are served",
+                    () ->
+                            client.call("GET", cats, Map.of("Authorization", "Bearer admin"), "")
+                                            .status()
+                                    == 200);
+            String cat =
+                    "{'apiVersion': 'example.com/v1', 'kind': 'Cat', 'metadata': {'generateName': 'a'}}";
+            named(
+                    client,
+                    RBAC + "clusterroles",
+                    "vet",
+                    "'rules': [{'apiGroups': ['example.com'], 'resources': ['cats'], 'verbs': ['*']}]");
+            named(
+                    client,
+                    RBAC + "clusterrolebindings",
+                    "vet",
+                    "'roleRef': {'kind': 'ClusterRole', 'name': 'vet'}, 'subjects': [{'kind': 'ServiceAccount', 'namespace': 'default', 'name': 'vet'}]");
+            assertThat(deploy(client, "web", SERVER + ", 'serviceAccountName': 'web'")).isEmpty();
+            assertThat(deploy(client, "dog-operator", SERVER))
+                    .contains("default/dog-operator isn't run");
+            assertThat(send(client, "POST", cats, cat)).isEmpty();
 
- String warning = deploy(client, "vet", SERVER + ", 'serviceAccountName': 'vet'");
- assertThat(warning).contains("default/vet isn't run", "simulated");
- Eventually.until("the operator is named", () -> send(client, "POST", cats, cat).equals(warning));
- }}
+            String warning = deploy(client, "vet", SERVER + ", 'serviceAccountName': 'vet'");
+            assertThat(warning).contains("default/vet isn't run", "simulated");
+            Eventually.until(
+                    "the operator is named", () -> send(client, "POST", cats, cat).equals(warning));
+        }
+    }
 
-@Test void aSearchForKubeadmsObjectsSaysWhereToLook() throws Exception {
- try (ServedApi api = serve("node-0", "metrics-server"); ServedClient client = new ServedClient(api.url())) {
- awaitReady(client);
- for (String path : List.of(SYSTEM + "pods", SYSTEM + "pods/etcd-controlplane", SYSTEM + "pods?labelSelector=component%3Detcd", "/api/v1/pods", "/api/v1/nodes/controlplane")) {
-  assertThat(read(client, GET, path)).as(path).contains("jarnetes status", "jarnetes logs", "up --static-pods");
-  assertThat(read(client, "kubectl apply", path)).as(path).isEmpty();
- }
- assertThat(read(client, GET, SYSTEM + "configmaps/coredns")).contains("no CoreDNS");
- for (String path : List.of(PODS, PODS + "/etcd-0", SYSTEM + "pods/web", SYSTEM + "pods?labelSelector=app", "/api/v1/pods?fieldSelector=spec.nodeName%3Da")) {
-  assertThat(read(client, GET, path)).as(path).isEmpty();
- }
- assertThat(create(client, PODS, task("wget web", true))).as("without checks of Pods").isEmpty();
- Eventually.until("the list has a Pod", () -> read(client, GET, "/api/v1/pods").isEmpty());
- }}
+    @Test
+    void aSearchForKubeadmsObjectsSaysWhereToLook() throws Exception {
+        try (ServedApi api = serve("node-0", "metrics-server");
+                ServedClient client = new ServedClient(api.url())) {
+            awaitReady(client);
+            for (String path :
+                    List.of(
+                            SYSTEM + "pods",
+                            SYSTEM + "pods/etcd-controlplane",
+                            SYSTEM + "pods?labelSelector=component%3Detcd",
+                            "/api/v1/pods",
+                            "/api/v1/nodes/controlplane")) {
+                assertThat(read(client, GET, path))
+                        .as(path)
+                        .contains("jarnetes status", "jarnetes logs", "up --static-pods");
+                assertThat(read(client, "kubectl apply", path)).as(path).isEmpty();
+            }
+            assertThat(read(client, GET, SYSTEM + "configmaps/coredns")).contains("no CoreDNS");
+            for (String path :
+                    List.of(
+                            PODS,
+                            PODS + "/etcd-0",
+                            SYSTEM + "pods/web",
+                            SYSTEM + "pods?labelSelector=app",
+                            "/api/v1/pods?fieldSelector=spec.nodeName%3Da")) {
+                assertThat(read(client, GET, path)).as(path).isEmpty();
+            }
+            assertThat(create(client, PODS, task("wget web", true)))
+                    .as("without checks of Pods")
+                    .isEmpty();
+            Eventually.until(
+                    "the list has a Pod", () -> read(client, GET, "/api/v1/pods").isEmpty());
+        }
+    }
 
-@ParameterizedTest
-@CsvSource({"'', none, true", "controlplane, none, false", "node-0, '', false"})
-void workersStaticPodsAndPlainServersGetNoUntrueWarning(String nodes, String missing, boolean lacksPods) throws Exception {
- try (ServedApi api = serve(nodes, missing); ServedClient client = new ServedClient(api.url())) {
- awaitReady(client);
- assertThat(create(client, PODS, task("wget web", true))).isEmpty();
- assertThat(storageClass(client, "kind", "rancher.io/local-path")).isEmpty();
- assertThat(deploy(client, "operator", SERVER)).isEmpty();
- assertThat(read(client, GET, SYSTEM + "pods")).isEmpty();
- assertThat(read(client, GET, SYSTEM + "configmaps/coredns")).isEmpty();
- assertThat(read(client, GET, SYSTEM + "pods/etcd-master").contains("jarnetes status")).isEqualTo(lacksPods);
- }}
+    @ParameterizedTest
+    @CsvSource({"'', none, true", "controlplane, none, false", "node-0, '', false"})
+    void workersStaticPodsAndPlainServersGetNoUntrueWarning(
+            String nodes, String missing, boolean lacksPods) throws Exception {
+        try (ServedApi api = serve(nodes, missing);
+                ServedClient client = new ServedClient(api.url())) {
+            awaitReady(client);
+            assertThat(create(client, PODS, task("wget web", true))).isEmpty();
+            assertThat(storageClass(client, "kind", "rancher.io/local-path")).isEmpty();
+            assertThat(deploy(client, "operator", SERVER)).isEmpty();
+            assertThat(read(client, GET, SYSTEM + "pods")).isEmpty();
+            assertThat(read(client, GET, SYSTEM + "configmaps/coredns")).isEmpty();
+            assertThat(read(client, GET, SYSTEM + "pods/etcd-master").contains("jarnetes status"))
+                    .isEqualTo(lacksPods);
+        }
+    }
 }

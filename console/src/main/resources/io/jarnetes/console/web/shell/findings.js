@@ -19,7 +19,11 @@ export function Findings({ status }) {
     error && !error.temporary
       ? [{ cause: `${t("findings.unknown")} ${error.message}`, effects: [], commands: [] }]
       : (data?.findings ?? []);
-  return h("div", { class: "findings", "aria-live": "polite" }, findings.length > 0 && h(List, { findings }));
+  return h(
+    "div",
+    { class: "findings", "aria-live": "polite" },
+    findings.length > 0 && h(List, { findings }),
+  );
 }
 
 /** @param {{ findings: Api.Finding[] }} props */
@@ -36,7 +40,12 @@ function List({ findings }) {
       h(Badge, { tone: "bad", icon: "warning" }, t("findings.count", { count: findings.length })),
       h("span", { lang: "en" }, findings[0]?.cause),
     ),
-    open && h("div", { class: "finding-list" }, findings.map((finding) => h(Finding, finding))),
+    open &&
+      h(
+        "div",
+        { class: "finding-list" },
+        findings.map((finding) => h(Finding, finding)),
+      ),
   );
 }
 

@@ -31,7 +31,9 @@ export function Header({ view, connection }) {
     { class: "top" },
     h("span", { class: "brand" }, h("img", { src: "logo.svg", alt: "" }), "Jarnetes"),
     h("nav", { "aria-label": t("views") }, links),
-    connection.phase === "open" && connection.info?.source.kind === "up" && h(Findings, { status: connection.state?.status }),
+    connection.phase === "open" &&
+      connection.info?.source.kind === "up" &&
+      h(Findings, { status: connection.state?.status }),
     connection.info?.readOnly && h(Badge, { icon: "lock" }, t("readOnly")),
     h(Status, connection),
     h(CopyButton, { text: `${location.origin}/${linkWith({})}`, label: t("share"), icon: "link" }),

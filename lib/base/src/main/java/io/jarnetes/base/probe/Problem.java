@@ -9,5 +9,8 @@ import java.util.List;
  */
 public record Problem(String cause, List<String> effects, List<String> commands) {
 
-public Problem { effects = List.copyOf(effects); commands = List.copyOf(commands); }
+    public Problem {
+        effects = List.copyOf(effects);
+        commands = List.copyOf(commands);
+    }
 }

@@ -1,6 +1,5 @@
 package io.jarnetes.kubeclient.component;
 
-import io.jarnetes.net.kubeconfig.Login;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +11,7 @@ import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.TestCertificate;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.net.kubeconfig.KubeConfig;
+import io.jarnetes.net.kubeconfig.Login;
 import io.jarnetes.net.server.ResponseWriter;
 import io.jarnetes.net.server.WebRequest;
 import io.jarnetes.net.server.WebServer;
@@ -113,12 +113,16 @@ class ComponentFlagsTest {
                     ApiClient client = client(endpoint.port())) {
                 assertThat(client.text("/livez")).isEqualTo("ok");
                 for (int i = 0; i < 3; i++) {
-                    assertThat(client.withLogin(Login.bearer(() -> "good"), "test").text("/healthz"))
+                    assertThat(
+                                    client.withLogin(Login.bearer(() -> "good"), "test")
+                                            .text("/healthz"))
                             .isEqualTo("ok");
                 }
                 assertThat(reviews).hasSize(2);
                 assertThatThrownBy(() -> client.text("/healthz")).hasMessageContaining("forbidden");
-                assertThatThrownBy(() -> client.withLogin(Login.bearer(() -> "bad"), "test").text("/metrics"))
+                assertThatThrownBy(() ->
+                                client.withLogin(Login.bearer(() -> "bad"), "test")
+                                        .text("/metrics"))
                         .hasMessageContaining("Unauthorized");
             }
         }

@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.admission;
 
-import tools.jackson.databind.node.ObjectNode;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Warns whoever creates an object that nothing in this cluster acts on. Upstream has no such
@@ -51,23 +51,30 @@ public record MissingAddons(Set<String> missing, boolean simulated, Listers list
 
     @Override
     public void validate(AdmissionAttributes write) {
- List<String> warnings = write.subresource().isEmpty() ? warnings(write, write.object()) : List.of();
- if (!warnings.isEmpty()) {
-  // An update is warned of only if it changes the answer, as a Service's new type does.
-  List<String> before = warnings(write, write.oldObject());
-  warnings.stream().filter(text -> !before.contains(text)).forEach(write.warnings());
- }
-}
+        List<String> warnings =
+                write.subresource().isEmpty() ? warnings(write, write.object()) : List.of();
+        if (!warnings.isEmpty()) {
+            // An update is warned of only if it changes the answer, as a Service's new type does.
+            List<String> before = warnings(write, write.oldObject());
+            warnings.stream().filter(text -> !before.contains(text)).forEach(write.warnings());
+        }
+    }
 
-private List<String> warnings(AdmissionAttributes write, @Nullable ObjectNode object) {
- if (object == null) { return List.of(); }
- Optional<String> addon = addon(write, object);
- if (addon.isPresent() || !simulated) { return addon.map(List::of).orElse(List.of()); }
- // Simulated nodes have metrics exactly when they check Pods.
- return new SimulatedPrograms(listers, !missing.contains(METRICS), missing.contains(SECOND_SCHEDULER)).warnings(write, object);
-}
+    private List<String> warnings(AdmissionAttributes write, @Nullable ObjectNode object) {
+        if (object == null) {
+            return List.of();
+        }
+        Optional<String> addon = addon(write, object);
+        if (addon.isPresent() || !simulated) {
+            return addon.map(List::of).orElse(List.of());
+        }
+        // Simulated nodes have metrics exactly when they check Pods.
+        return new SimulatedPrograms(
+                        listers, !missing.contains(METRICS), missing.contains(SECOND_SCHEDULER))
+                .warnings(write, object);
+    }
 
-private Optional<String> addon(AdmissionAttributes write, JsonNode object) {
+    private Optional<String> addon(AdmissionAttributes write, JsonNode object) {
         return switch (write.resource()) {
             case "services" -> write.group().isEmpty() ? service(object) : Optional.empty();
             case "networkpolicies" ->
@@ -84,7 +91,9 @@ private Optional<String> addon(AdmissionAttributes write, JsonNode object) {
                     needsWorkers(
                             write.group().equals("snapshot.storage.k8s.io"),
                             "no CSI driver takes this snapshot");
-case "csidrivers" -> needsWorkers(write.group().equals("storage.k8s.io"), "this CSI driver isn't run");
+            case "csidrivers" ->
+                    needsWorkers(
+                            write.group().equals("storage.k8s.io"), "this CSI driver isn't run");
             case "verticalpodautoscalers" ->
                     needsWorkers(
                             write.group().equals("autoscaling.k8s.io"),
@@ -149,11 +158,11 @@ case "csidrivers" -> needsWorkers(write.group().equals("storage.k8s.io"), "this 
     }
 
     private Optional<String> needsWorkers(boolean applies, String effect) {
-return applies && simulated ? Optional.of(useWorkers(effect)) : Optional.empty();
-}
+        return applies && simulated ? Optional.of(useWorkers(effect)) : Optional.empty();
+    }
 
-/** Completes a warning about something that simulated nodes can't do. */
-public static String useWorkers(String effect) {
- return effect + ": the nodes are simulated. Use real workers: jarnetes up --workers 2";
-}
+    /** Completes a warning about something that simulated nodes can't do. */
+    public static String useWorkers(String effect) {
+        return effect + ": the nodes are simulated. Use real workers: jarnetes up --workers 2";
+    }
 }

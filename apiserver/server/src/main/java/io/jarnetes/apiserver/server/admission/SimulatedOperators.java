@@ -19,90 +19,133 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record SimulatedOperators(Listers listers) {
 
-private static final String RBAC = "rbac.authorization.k8s.io";
-private static final String RELEASE = "meta.helm.sh/release-name";
-private static final Pattern NAME = Pattern.compile("\\b(operator|controller|provisioner|(de)?scheduler)\\b");
+    private static final String RBAC = "rbac.authorization.k8s.io";
+    private static final String RELEASE = "meta.helm.sh/release-name";
+    private static final Pattern NAME =
+            Pattern.compile("\\b(operator|controller|provisioner|(de)?scheduler)\\b");
 
-/** @param pod one of the workload's Pods */
-Optional<String> workload(AdmissionAttributes write, KubeObject workload, Pod pod) {
- if (!isTyped(workload)) { return Optional.empty(); }
- // A single Pod is often named after the scheduler that it tries out.
- boolean named = (!write.kind().equals("Pod") && NAME.matcher(workload.name()).find())
-   || pod.containers().stream().anyMatch(container -> NAME.matcher(container.image()).find());
- return named || watchesCustomResources(write.namespace(), pod.text("spec", "serviceAccountName")) ? Optional.of(effect(workload)) : Optional.empty();
-}
+    /**
+     * @param pod one of the workload's Pods
+     */
+    Optional<String> workload(AdmissionAttributes write, KubeObject workload, Pod pod) {
+        if (!isTyped(workload)) {
+            return Optional.empty();
+        }
+        // A single Pod is often named after the scheduler that it tries out.
+        boolean named =
+                (!write.kind().equals("Pod") && NAME.matcher(workload.name()).find())
+                        || pod.containers().stream()
+                                .anyMatch(container -> NAME.matcher(container.image()).find());
+        return named
+                        || watchesCustomResources(
+                                write.namespace(), pod.text("spec", "serviceAccountName"))
+                ? Optional.of(effect(workload))
+                : Optional.empty();
+    }
 
-/** A custom resource without an installed operator gets no warning: a real cluster would only store it, too. */
-Optional<String> customResource(AdmissionAttributes write, KubeObject object) {
- if (!isTyped(object) || !isCustom(write.group(), write.resource())) { return Optional.empty(); }
- List<Grant> grants = grants();
- String release = object.annotation(RELEASE);
- return Stream.of("deployments", "statefulsets", "daemonsets")
-   .flatMap(resource -> listers.list("apps", resource, "").stream())
-   .map(KubeObject::of)
-   // Helm has shown the warning for the operator, and would repeat it for each object.
-   .filter(workload -> release.isEmpty() || !release.equals(workload.annotation(RELEASE)))
-   .filter(workload -> watchRules(grants, workload.namespace(), workload.text("spec", "template", "spec", "serviceAccountName"))
-        .anyMatch(rule -> covers(rule, write.group(), write.resource())))
-   .findFirst().map(SimulatedOperators::effect);
-}
+    /**
+     * A custom resource without an installed operator gets no warning: a real cluster would only
+     * store it, too.
+     */
+    Optional<String> customResource(AdmissionAttributes write, KubeObject object) {
+        if (!isTyped(object) || !isCustom(write.group(), write.resource())) {
+            return Optional.empty();
+        }
+        List<Grant> grants = grants();
+        String release = object.annotation(RELEASE);
+        return Stream.of("deployments", "statefulsets", "daemonsets")
+                .flatMap(resource -> listers.list("apps", resource, "").stream())
+                .map(KubeObject::of)
+                // Helm has shown the warning for the operator, and would repeat it for each object.
+                .filter(workload ->
+                        release.isEmpty() || !release.equals(workload.annotation(RELEASE)))
+                .filter(workload ->
+                        watchRules(
+                                        grants,
+                                        workload.namespace(),
+                                        workload.text(
+                                                "spec", "template", "spec", "serviceAccountName"))
+                                .anyMatch(rule -> covers(rule, write.group(), write.resource())))
+                .findFirst()
+                .map(SimulatedOperators::effect);
+    }
 
-/** The same text for an operator and its objects, because kubectl prints each text once. */
-private static String effect(KubeObject operator) {
- return "the program of %s isn't run, so it won't create or act on any object".formatted(operator.key());
-}
+    /** The same text for an operator and its objects, because kubectl prints each text once. */
+    private static String effect(KubeObject operator) {
+        return "the program of %s isn't run, so it won't create or act on any object"
+                .formatted(operator.key());
+    }
 
-private static boolean isTyped(KubeObject object) {
- return object.at("metadata", "managedFields").valueStream().map(entry -> Trees.text(entry, "manager"))
-   .anyMatch(manager -> manager.startsWith("kubectl") || manager.startsWith("helm"));
-}
+    private static boolean isTyped(KubeObject object) {
+        return object.at("metadata", "managedFields")
+                .valueStream()
+                .map(entry -> Trees.text(entry, "manager"))
+                .anyMatch(manager -> manager.startsWith("kubectl") || manager.startsWith("helm"));
+    }
 
-private boolean isCustom(String group, String resource) {
- return group.contains(".") && listers.get("apiextensions.k8s.io", "customresourcedefinitions", "", resource + "." + group).isPresent();
-}
+    private boolean isCustom(String group, String resource) {
+        return group.contains(".")
+                && listers.get(
+                                "apiextensions.k8s.io",
+                                "customresourcedefinitions",
+                                "",
+                                resource + "." + group)
+                        .isPresent();
+    }
 
-private boolean watchesCustomResources(String namespace, String account) {
- // Its CRDs may come later, so this goes by the names of the groups.
- return !account.isEmpty() && !account.equals("default") && watchRules(grants(), namespace, account)
-   .flatMap(rule -> Trees.texts(rule, "apiGroups").stream())
-   .anyMatch(group -> group.contains(".") && !group.endsWith(".k8s.io"));
-}
+    private boolean watchesCustomResources(String namespace, String account) {
+        // Its CRDs may come later, so this goes by the names of the groups.
+        return !account.isEmpty()
+                && !account.equals("default")
+                && watchRules(grants(), namespace, account)
+                        .flatMap(rule -> Trees.texts(rule, "apiGroups").stream())
+                        .anyMatch(group -> group.contains(".") && !group.endsWith(".k8s.io"));
+    }
 
-/** One ServiceAccount of a binding. */
-private record Grant(String namespace, String account, JsonNode binding) {}
+    /** One ServiceAccount of a binding. */
+    private record Grant(String namespace, String account, JsonNode binding) {}
 
-private List<Grant> grants() {
- List<Grant> grants = new ArrayList<>();
- for (String resource : List.of("clusterrolebindings", "rolebindings")) {
-  listers.catchUp(RBAC, resource, "");
-  for (JsonNode binding : listers.list(RBAC, resource, "")) {
-   for (JsonNode subject : binding.path("subjects")) {
-    if (Trees.text(subject, "kind").equals("ServiceAccount")) {
-      String namespace = subject.path("namespace").asString(Trees.namespace(binding));
-      grants.add(new Grant(namespace, Trees.text(subject, "name"), binding));
- }}}}
- return grants;
-}
+    private List<Grant> grants() {
+        List<Grant> grants = new ArrayList<>();
+        for (String resource : List.of("clusterrolebindings", "rolebindings")) {
+            listers.catchUp(RBAC, resource, "");
+            for (JsonNode binding : listers.list(RBAC, resource, "")) {
+                for (JsonNode subject : binding.path("subjects")) {
+                    if (Trees.text(subject, "kind").equals("ServiceAccount")) {
+                        String namespace =
+                                subject.path("namespace").asString(Trees.namespace(binding));
+                        grants.add(new Grant(namespace, Trees.text(subject, "name"), binding));
+                    }
+                }
+            }
+        }
+        return grants;
+    }
 
-private Stream<JsonNode> watchRules(List<Grant> grants, String namespace, String account) {
- return grants.stream().filter(grant -> grant.namespace().equals(namespace) && grant.account().equals(account))
-  .flatMap(grant -> role(grant.binding()).stream())
-  .flatMap(role -> role.path("rules").valueStream())
-  .filter(rule -> allows(rule, "verbs", "watch"));
-}
+    private Stream<JsonNode> watchRules(List<Grant> grants, String namespace, String account) {
+        return grants.stream()
+                .filter(grant ->
+                        grant.namespace().equals(namespace) && grant.account().equals(account))
+                .flatMap(grant -> role(grant.binding()).stream())
+                .flatMap(role -> role.path("rules").valueStream())
+                .filter(rule -> allows(rule, "verbs", "watch"));
+    }
 
-private Optional<ObjectNode> role(JsonNode binding) {
- String name = Trees.text(binding, "roleRef", "name");
- return Trees.text(binding, "roleRef", "kind").equals("Role") ? listers.find(RBAC, "roles", Trees.namespace(binding), name) : listers.find(RBAC, "clusterroles", "", name);
-}
+    private Optional<ObjectNode> role(JsonNode binding) {
+        String name = Trees.text(binding, "roleRef", "name");
+        return Trees.text(binding, "roleRef", "kind").equals("Role")
+                ? listers.find(RBAC, "roles", Trees.namespace(binding), name)
+                : listers.find(RBAC, "clusterroles", "", name);
+    }
 
-/** A rule for all groups doesn't show what its holder looks after. */
-private static boolean covers(JsonNode rule, String group, String resource) {
- return Trees.texts(rule, "apiGroups").contains(group) && allows(rule, "resources", resource);
-}
+    /** A rule for all groups doesn't show what its holder looks after. */
+    private static boolean covers(JsonNode rule, String group, String resource) {
+        return Trees.texts(rule, "apiGroups").contains(group)
+                && allows(rule, "resources", resource);
+    }
 
-private static boolean allows(JsonNode rule, String field, String value) {
- List<String> values = Trees.texts(rule, field);
- return values.contains(value) || values.contains("*");
-}
+    private static boolean allows(JsonNode rule, String field, String value) {
+        List<String> values = Trees.texts(rule, field);
+        return values.contains(value) || values.contains("*");
+    }
 }

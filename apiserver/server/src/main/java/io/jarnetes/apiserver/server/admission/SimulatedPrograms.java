@@ -19,51 +19,82 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record SimulatedPrograms(Listers listers, boolean checks, boolean oneScheduler) {
 
-List<String> warnings(AdmissionAttributes write, ObjectNode tree) {
- // Nobody reads the warnings of controllers, and their writes should stay cheap.
- if (write.user().name().startsWith("system:")) { return List.of(); }
- KubeObject object = KubeObject.of(tree);
- return switch (write.groupResource()) {
-  case "storageclasses.storage.k8s.io" -> MissingProvisioners.storageClass(tree).stream().toList();
-  case "persistentvolumeclaims" -> new MissingProvisioners(listers).claim(tree).stream().toList();
-  case "pods" -> Pod.isMirror(tree) ? List.of() : workload(write, object, new Pod(object));
-  case "deployments.apps", "statefulsets.apps", "daemonsets.apps", "replicasets.apps", "replicationcontrollers" ->
-     workload(write, object, podOf(object.spec(), false));
-  case "jobs.batch" -> workload(write, object, podOf(object.spec(), true));
-  case "cronjobs.batch" -> workload(write, object, podOf(object.at("spec", "jobTemplate", "spec"), true));
-  default -> checks && write.operation() == Operation.CREATE
-     ? new SimulatedOperators(listers).customResource(write, object).map(MissingAddons::useWorkers).stream().toList() : List.of();
- };
-}
+    List<String> warnings(AdmissionAttributes write, ObjectNode tree) {
+        // Nobody reads the warnings of controllers, and their writes should stay cheap.
+        if (write.user().name().startsWith("system:")) {
+            return List.of();
+        }
+        KubeObject object = KubeObject.of(tree);
+        return switch (write.groupResource()) {
+            case "storageclasses.storage.k8s.io" ->
+                    MissingProvisioners.storageClass(tree).stream().toList();
+            case "persistentvolumeclaims" ->
+                    new MissingProvisioners(listers).claim(tree).stream().toList();
+            case "pods" ->
+                    Pod.isMirror(tree) ? List.of() : workload(write, object, new Pod(object));
+            case "deployments.apps",
+                    "statefulsets.apps",
+                    "daemonsets.apps",
+                    "replicasets.apps",
+                    "replicationcontrollers" ->
+                    workload(write, object, podOf(object.spec(), false));
+            case "jobs.batch" -> workload(write, object, podOf(object.spec(), true));
+            case "cronjobs.batch" ->
+                    workload(write, object, podOf(object.at("spec", "jobTemplate", "spec"), true));
+            default ->
+                    checks && write.operation() == Operation.CREATE
+                            ? new SimulatedOperators(listers)
+                                            .customResource(write, object)
+                                            .map(MissingAddons::useWorkers)
+                                            .stream()
+                                            .toList()
+                            : List.of();
+        };
+    }
 
-/** The Pod that a controller would make of a workload's template. */
-private static Pod podOf(JsonNode spec, boolean job) {
- ObjectNode pod = spec.path("template") instanceof ObjectNode template ? template.deepCopy() : Trees.object();
- if (job) {
-  Trees.child(pod, "metadata").putArray("ownerReferences").add(Json.of("apiVersion", "batch/v1", "kind", "Job", "controller", true));
- }
- return new Pod(KubeObject.of(pod));
-}
+    /** The Pod that a controller would make of a workload's template. */
+    private static Pod podOf(JsonNode spec, boolean job) {
+        ObjectNode pod =
+                spec.path("template") instanceof ObjectNode template
+                        ? template.deepCopy()
+                        : Trees.object();
+        if (job) {
+            Trees.child(pod, "metadata")
+                    .putArray("ownerReferences")
+                    .add(Json.of("apiVersion", "batch/v1", "kind", "Job", "controller", true));
+        }
+        return new Pod(KubeObject.of(pod));
+    }
 
-private List<String> workload(AdmissionAttributes write, KubeObject object, Pod pod) {
- List<String> warnings = new ArrayList<>();
- List<ObjectNode> claims = new ArrayList<>(Trees.objects(object.spec(), "volumeClaimTemplates"));
- for (JsonNode volume : pod.at("spec", "volumes")) {
-  if (Trees.at(volume, "ephemeral", "volumeClaimTemplate") instanceof ObjectNode claim) { claims.add(claim); }
- }
- claims.forEach(claim -> new MissingProvisioners(listers).claim(claim).ifPresent(warnings::add));
- if (checks) {
-  AssumedResults.of(pod).map(MissingAddons::useWorkers).ifPresent(warnings::add);
-  scheduler(pod).ifPresent(warnings::add);
- }
- if (checks && write.operation() == Operation.CREATE) {
-  new SimulatedOperators(listers).workload(write, object, pod).map(MissingAddons::useWorkers).ifPresent(warnings::add);
- }
- return warnings;
-}
+    private List<String> workload(AdmissionAttributes write, KubeObject object, Pod pod) {
+        List<String> warnings = new ArrayList<>();
+        List<ObjectNode> claims =
+                new ArrayList<>(Trees.objects(object.spec(), "volumeClaimTemplates"));
+        for (JsonNode volume : pod.at("spec", "volumes")) {
+            if (Trees.at(volume, "ephemeral", "volumeClaimTemplate") instanceof ObjectNode claim) {
+                claims.add(claim);
+            }
+        }
+        claims.forEach(
+                claim -> new MissingProvisioners(listers).claim(claim).ifPresent(warnings::add));
+        if (checks) {
+            AssumedResults.of(pod).map(MissingAddons::useWorkers).ifPresent(warnings::add);
+            scheduler(pod).ifPresent(warnings::add);
+        }
+        if (checks && write.operation() == Operation.CREATE) {
+            new SimulatedOperators(listers)
+                    .workload(write, object, pod)
+                    .map(MissingAddons::useWorkers)
+                    .ifPresent(warnings::add);
+        }
+        return warnings;
+    }
 
-private Optional<String> scheduler(Pod pod) {
- return oneScheduler && !pod.bound() && !pod.schedulerName().equals("default-scheduler")
-  ? Optional.of("the scheduler %s can't run on simulated nodes, so its Pods stay Pending unless you run it yourself, or make it a profile in kube-scheduler's --config".formatted(pod.schedulerName())) : Optional.empty();
-}
+    private Optional<String> scheduler(Pod pod) {
+        return oneScheduler && !pod.bound() && !pod.schedulerName().equals("default-scheduler")
+                ? Optional.of(
+                        "the scheduler %s can't run on simulated nodes, so its Pods stay Pending unless you run it yourself, or make it a profile in kube-scheduler's --config"
+                                .formatted(pod.schedulerName()))
+                : Optional.empty();
+    }
 }

@@ -16,51 +16,85 @@ import java.util.Optional;
  */
 record KubeadmObjects(Registry registry, KubeletConfig kubelets) {
 
-private static final String SYSTEM = "kube-system";
-private static final String COMPONENT = "(etcd|kube-(apiserver|controller-manager|scheduler))";
-private static final String NETWORK = "(coredns|kube-dns|kube-proxy)";
+    private static final String SYSTEM = "kube-system";
+    private static final String COMPONENT = "(etcd|kube-(apiserver|controller-manager|scheduler))";
+    private static final String NETWORK = "(coredns|kube-dns|kube-proxy)";
 
-/** Other commands, such as apply, expect that their object may be missing. */
-private static final String SEARCHES = "kubectl (get|describe|logs|exec|edit|label|taint|drain|cordon|uncordon)";
+    /** Other commands, such as apply, expect that their object may be missing. */
+    private static final String SEARCHES =
+            "kubectl (get|describe|logs|exec|edit|label|taint|drain|cordon|uncordon)";
 
-Optional<String> listed(ApiRequest request) {
- RequestInfo info = request.info();
- boolean everywhere = info.namespace().isEmpty();
- if (!info.resource().equals("pods") || !(everywhere || info.namespace().equals(SYSTEM)) || !isSearch(request)) { return Optional.empty(); }
- String labels = info.labelSelector();
- if (labels.matches("tier==?control-plane|component==?" + COMPONENT)) { return controlPlane(); }
- if (labels.matches("k8s-app==?" + NETWORK)) { return network(); }
- // Workers have Pods in kube-system, and a list of all namespaces is mostly for the user's own.
- return labels.isEmpty() && info.fieldSelector().isEmpty() && kubelets.simulatesWorkloads() && !(everywhere && hasPods()) ? controlPlane() : Optional.empty();
-}
+    Optional<String> listed(ApiRequest request) {
+        RequestInfo info = request.info();
+        boolean everywhere = info.namespace().isEmpty();
+        if (!info.resource().equals("pods")
+                || !(everywhere || info.namespace().equals(SYSTEM))
+                || !isSearch(request)) {
+            return Optional.empty();
+        }
+        String labels = info.labelSelector();
+        if (labels.matches("tier==?control-plane|component==?" + COMPONENT)) {
+            return controlPlane();
+        }
+        if (labels.matches("k8s-app==?" + NETWORK)) {
+            return network();
+        }
+        // Workers have Pods in kube-system, and a list of all namespaces is mostly for the user's
+        // own.
+        return labels.isEmpty()
+                        && info.fieldSelector().isEmpty()
+                        && kubelets.simulatesWorkloads()
+                        && !(everywhere && hasPods())
+                ? controlPlane()
+                : Optional.empty();
+    }
 
-Optional<String> notFound(ApiRequest request) {
- if (!isSearch(request)) { return Optional.empty(); }
- RequestInfo info = request.info();
- String name = info.name();
- if (info.resource().equals("nodes")) {
-  return name.matches("control-?plane|master") ? controlPlane() : Optional.empty();
- }
- if (!info.namespace().equals(SYSTEM)) { return Optional.empty(); }
- if (info.resource().equals("pods") && name.matches(COMPONENT + "(-.*)?")) { return controlPlane(); }
- return name.matches(NETWORK + "(-.*)?") ? network() : Optional.empty();
-}
+    Optional<String> notFound(ApiRequest request) {
+        if (!isSearch(request)) {
+            return Optional.empty();
+        }
+        RequestInfo info = request.info();
+        String name = info.name();
+        if (info.resource().equals("nodes")) {
+            return name.matches("control-?plane|master") ? controlPlane() : Optional.empty();
+        }
+        if (!info.namespace().equals(SYSTEM)) {
+            return Optional.empty();
+        }
+        if (info.resource().equals("pods") && name.matches(COMPONENT + "(-.*)?")) {
+            return controlPlane();
+        }
+        return name.matches(NETWORK + "(-.*)?") ? network() : Optional.empty();
+    }
 
-private static boolean isSearch(ApiRequest request) {
- String command = request.headers().first("Kubectl-Command");
- return command != null && command.matches(SEARCHES);
-}
+    private static boolean isSearch(ApiRequest request) {
+        String command = request.headers().first("Kubectl-Command");
+        return command != null && command.matches(SEARCHES);
+    }
 
-private boolean hasPods() {
- return registry.find(new GroupResource("", "pods"), "").filter(pods -> !pods.list(RequestContext.internal(""), ListOptions.CACHED).items().isEmpty()).isPresent();
-}
+    private boolean hasPods() {
+        return registry.find(new GroupResource("", "pods"), "")
+                .filter(pods ->
+                        !pods.list(RequestContext.internal(""), ListOptions.CACHED)
+                                .items()
+                                .isEmpty())
+                .isPresent();
+    }
 
-private Optional<String> controlPlane() {
- return kubelets.hasStaticPods() ? Optional.empty() : Optional.of(
-  "the control plane has no Pods and no Node here: see `jarnetes status` and `jarnetes logs`" + (kubelets.simulatesWorkloads() ? ", or start it with `jarnetes up --static-pods`" : ""));
-}
+    private Optional<String> controlPlane() {
+        return kubelets.hasStaticPods()
+                ? Optional.empty()
+                : Optional.of(
+                        "the control plane has no Pods and no Node here: see `jarnetes status` and `jarnetes logs`"
+                                + (kubelets.simulatesWorkloads()
+                                        ? ", or start it with `jarnetes up --static-pods`"
+                                        : ""));
+    }
 
-private Optional<String> network() {
- return kubelets.simulatesWorkloads() ? Optional.of(MissingAddons.useWorkers("this cluster has no CoreDNS and no kube-proxy")) : Optional.empty();
-}
+    private Optional<String> network() {
+        return kubelets.simulatesWorkloads()
+                ? Optional.of(
+                        MissingAddons.useWorkers("this cluster has no CoreDNS and no kube-proxy"))
+                : Optional.empty();
+    }
 }

@@ -78,7 +78,10 @@ public final class ResourceHandler implements ApiHandler {
         this.registry = registry;
         this.connects =
                 connections == null ? null : new ConnectVerbs(connections, admission, authorizer);
-this.kubeadm = connections == null || connections.kubelets().missingAddons().isEmpty() ? null : new KubeadmObjects(registry, connections.kubelets());
+        this.kubeadm =
+                connections == null || connections.kubelets().missingAddons().isEmpty()
+                        ? null
+                        : new KubeadmObjects(registry, connections.kubelets());
         this.codec = codec;
         this.converter = converter;
         this.tables = tables;
@@ -122,11 +125,15 @@ this.kubeadm = connections == null || connections.kubelets().missingAddons().isE
         if (deprecated != null) {
             response.addHeader("Warning", Warnings.header(deprecated));
         }
-if (kubeadm != null && route == Route.LIST) { kubeadm.listed(request).ifPresent(warnings); }
+        if (kubeadm != null && route == Route.LIST) {
+            kubeadm.listed(request).ifPresent(warnings);
+        }
         try {
             run(route, request, response, warnings, snapshot, definition);
         } catch (ApiException refused) {
-if (kubeadm != null && refused.is("NotFound")) { kubeadm.notFound(request).ifPresent(warnings); }
+            if (kubeadm != null && refused.is("NotFound")) {
+                kubeadm.notFound(request).ifPresent(warnings);
+            }
             warnings.headers().forEach(each -> response.addHeader(each.getKey(), each.getValue()));
             throw refused;
         }

@@ -28,11 +28,15 @@ public record KubeletConfig(
     public static final List<String> ADDRESS_TYPES =
             List.of("Hostname", "InternalDNS", "InternalIP", "ExternalDNS", "ExternalIP");
 
-private static final String CONTROL_PLANE = "controlplane";
+    private static final String CONTROL_PLANE = "controlplane";
 
-/** Whether the components have mirror Pods, as with {@code up --static-pods}. */
-public boolean hasStaticPods() { return simulatedNodes.contains(CONTROL_PLANE); }
+    /** Whether the components have mirror Pods, as with {@code up --static-pods}. */
+    public boolean hasStaticPods() {
+        return simulatedNodes.contains(CONTROL_PLANE);
+    }
 
-/** Whether users' Pods are simulated. The control plane's node doesn't take those. */
-public boolean simulatesWorkloads() { return simulatedNodes.size() > (hasStaticPods() ? 1 : 0); }
+    /** Whether users' Pods are simulated. The control plane's node doesn't take those. */
+    public boolean simulatesWorkloads() {
+        return simulatedNodes.size() > (hasStaticPods() ? 1 : 0);
+    }
 }

@@ -45,7 +45,9 @@ final class KubeletFlags {
             errors.add("--kubelet-timeout can not be negative value");
         }
         for (String addon : missingAddons.get()) {
-            if (!MissingAddons.NAMES.contains(addon) && !addon.equals(MissingAddons.SECOND_SCHEDULER) && !addon.equals(MissingAddons.NONE)) {
+            if (!MissingAddons.NAMES.contains(addon)
+                    && !addon.equals(MissingAddons.SECOND_SCHEDULER)
+                    && !addon.equals(MissingAddons.NONE)) {
                 errors.add("--missing-addons " + addon + " must be one of " + MissingAddons.NAMES);
             }
         }

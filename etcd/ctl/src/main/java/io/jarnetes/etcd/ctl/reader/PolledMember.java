@@ -1,15 +1,12 @@
 package io.jarnetes.etcd.ctl.reader;
 
-import java.util.List;
-import java.io.File;
-import java.util.stream.Stream;
-import io.jarnetes.etcd.ctl.client.Security;
 import com.google.protobuf.MessageLite;
 import io.jarnetes.etcd.ctl.client.Client;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.etcd.ctl.client.ClientException;
 import io.jarnetes.etcd.ctl.client.ClientLog;
 import io.jarnetes.etcd.ctl.client.Method;
+import io.jarnetes.etcd.ctl.client.Security;
 import io.jarnetes.etcd.ctl.etcdctl.session.Methods;
 import io.jarnetes.etcd.ctl.reader.StoreReader.Position;
 import io.jarnetes.etcd.ctl.rpc.BlockingCall;
@@ -20,9 +17,12 @@ import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.ResponseHeader;
 import io.jarnetes.etcd.proto.mvccpb.KeyValue;
 import io.jarnetes.text.pem.TlsException;
+import java.io.File;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The connection to one member, with a thread that asks it every second how far it is. */
@@ -36,7 +36,7 @@ final class PolledMember implements AutoCloseable {
     private volatile @Nullable Client client;
     private volatile @Nullable Answer answer;
     private volatile String problem = "no answer";
-private List<Long> certificateTimes = List.of();
+    private List<Long> certificateTimes = List.of();
 
     /**
      * @param earlierRevision that of the answer before, which a healthy peer has reached by now
@@ -70,7 +70,9 @@ private List<Long> certificateTimes = List.of();
 
     private void ask() {
         try {
-if (answer == null) { connect(); }
+            if (answer == null) {
+                connect();
+            }
             RangeRequest request = range(FIRST_KEY, 0).setCountOnly(true).build();
             ResponseHeader header =
                     call(Methods.range(), request, config.dialTimeout()).getHeader();
@@ -88,17 +90,25 @@ if (answer == null) { connect(); }
         }
     }
 
-/** A client reads its certificates once, so it is replaced when they have been repaired. */
-private void connect() {
- Security tls = config.security();
- List<Long> modified = tls == null ? List.of() : Stream.of(tls.certificate(), tls.key(), tls.authorities()).filter(name -> !name.isEmpty()).map(name -> new File(name).lastModified()).toList();
- Client old = client;
- if (old == null || !modified.equals(certificateTimes)) {
-  client = new Client(config, new ClientLog(OutputStream.nullOutputStream(), false, ""));
-  certificateTimes = modified;
-  if (old != null) { old.close(); }
- }
-}
+    /** A client reads its certificates once, so it is replaced when they have been repaired. */
+    private void connect() {
+        Security tls = config.security();
+        List<Long> modified =
+                tls == null
+                        ? List.of()
+                        : Stream.of(tls.certificate(), tls.key(), tls.authorities())
+                                .filter(name -> !name.isEmpty())
+                                .map(name -> new File(name).lastModified())
+                                .toList();
+        Client old = client;
+        if (old == null || !modified.equals(certificateTimes)) {
+            client = new Client(config, new ClientLog(OutputStream.nullOutputStream(), false, ""));
+            certificateTimes = modified;
+            if (old != null) {
+                old.close();
+            }
+        }
+    }
 
     /** Asks by a read that requires a leader, because Status may need the role root. */
     private boolean hasLeader(RangeRequest request) {

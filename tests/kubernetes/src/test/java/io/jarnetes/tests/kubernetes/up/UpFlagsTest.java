@@ -67,7 +67,10 @@ class UpFlagsTest {
         words.set(words.size() - 1, "--nodes=0");
         try (Jar jar = up(words.toArray(String[]::new))) {
             jar.awaitOutput("ready in ");
-            assertThat(jar.output()).doesNotContain("node-0");
+            assertThat(jar.output())
+                    .contains("this one runs with --nodes=0, and without --nodes=3\n")
+                    .contains("kubectl delete node node-0 node-1 node-2\n")
+                    .doesNotContain("\nnode-0");
         }
     }
 

@@ -1,10 +1,10 @@
 package io.jarnetes.apiserver.server.endpoints.connect;
 
-import io.jarnetes.apiserver.server.nodes.KubeletConfig;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.endpoints.request.Forwarding;
 import io.jarnetes.apiserver.server.lookup.Listers;
+import io.jarnetes.apiserver.server.nodes.KubeletConfig;
 import io.jarnetes.apiserver.server.nodes.NodeRoutes;
 import io.jarnetes.net.proxy.ReverseProxy;
 import jakarta.inject.Inject;
@@ -34,7 +34,9 @@ public final class Connections {
         this.backends = new ProxyBackends(listers, nodes, random);
     }
 
-    public KubeletConfig kubelets() { return nodes.config(); }
+    public KubeletConfig kubelets() {
+        return nodes.config();
+    }
 
     /** Whether the client asks to switch protocols. */
     public boolean isUpgrade(ApiRequest request) {

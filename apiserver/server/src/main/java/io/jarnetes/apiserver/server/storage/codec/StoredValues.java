@@ -1,7 +1,5 @@
 package io.jarnetes.apiserver.server.storage.codec;
 
-import java.util.function.Supplier;
-import java.nio.file.attribute.FileTime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jarnetes.apiserver.schema.Schema;
@@ -19,7 +17,9 @@ import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.security.SecureRandom;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -84,33 +84,45 @@ public final class StoredValues {
      * @throws IOException when the file can't be read or is invalid
      */
     public static StoredValues decryptedBy(Path config) throws IOException {
-ProviderChain keys = keysIn(config);
-return new StoredValues(() -> keys);
-}
+        ProviderChain keys = keysIn(config);
+        return new StoredValues(() -> keys);
+    }
 
-/** For a reader that outlasts key rotations and repairs. While the file is missing or invalid, it keeps the keys that it has read last. */
-public static StoredValues following(Path config) { return new StoredValues(new FollowedKeys(config)::current); }
+    /**
+     * For a reader that outlasts key rotations and repairs. While the file is missing or invalid,
+     * it keeps the keys that it has read last.
+     */
+    public static StoredValues following(Path config) {
+        return new StoredValues(new FollowedKeys(config)::current);
+    }
 
-private static final class FollowedKeys {
- private final Path config;
- private ProviderChain keys = ProviderChain.IDENTITY;
- private @Nullable FileTime read;
+    private static final class FollowedKeys {
+        private final Path config;
+        private ProviderChain keys = ProviderChain.IDENTITY;
+        private @Nullable FileTime read;
 
- FollowedKeys(Path config) { this.config = config; }
+        FollowedKeys(Path config) {
+            this.config = config;
+        }
 
- synchronized ProviderChain current() {
-  try {
-   FileTime modified = Files.getLastModifiedTime(config);
-   if (!modified.equals(read)) { keys = keysIn(config); read = modified; }
-  } catch (IOException e) {
-   // Each value that can't be decrypted names the key that it lacks.
-  }
-  return keys;
- }
-}
+        synchronized ProviderChain current() {
+            try {
+                FileTime modified = Files.getLastModifiedTime(config);
+                if (!modified.equals(read)) {
+                    keys = keysIn(config);
+                    read = modified;
+                }
+            } catch (IOException e) {
+                // Each value that can't be decrypted names the key that it lacks.
+            }
+            return keys;
+        }
+    }
 
-private static ProviderChain keysIn(Path config) throws IOException {
-try { return EncryptionConfig.anyKey(config.toString(), Yaml.text(Files.readAllBytes(config)), new SecureRandom());
+    private static ProviderChain keysIn(Path config) throws IOException {
+        try {
+            return EncryptionConfig.anyKey(
+                    config.toString(), Yaml.text(Files.readAllBytes(config)), new SecureRandom());
         } catch (IllegalArgumentException | YamlException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -147,7 +159,7 @@ try { return EncryptionConfig.anyKey(config.toString(), Yaml.text(Files.readAllB
             throw corrupt("encrypted by the KMS plugin " + name + ", which is never called");
         }
         String how = "encrypted with the %s key %s".formatted(encoding.provider(), name);
-ProviderChain transformer = keys.get();
+        ProviderChain transformer = keys.get();
         try {
             byte[] plain = transformer.fromStorage(value, key).bytes();
             // AES-CBC has no checksum, so a wrong key sometimes yields noise instead of an error.

@@ -115,4 +115,20 @@ class StoredValuesTest {
         assertThat(StoredValues.encoding("k8s:enc:kms:v2:vault:\0\1".getBytes(UTF_8)))
                 .isEqualTo(new Encoding("kms", "vault", ""));
     }
+
+    @Test
+    void aFollowedFileMayBeBrokenRepairedAndLost() throws IOException {
+        Path config = config("secrets", "aesgcm: " + keys("one"));
+        String good = Files.readString(config).replaceAll("(?m)^  - kms.*\n", "");
+        byte[] value =
+                Encryption.read(Files.writeString(config, good))
+                        .transformer("", "secrets")
+                        .toStorage(stored(MediaType.JSON), KEY);
+        StoredValues values = StoredValues.following(Files.writeString(config, "{"));
+        assertThatThrownBy(() -> values.read(KEY, value)).hasMessageContaining("missing");
+        Files.writeString(config, good);
+        assertThat(values.read(KEY, value).object()).isEqualTo(secret());
+        Files.delete(config);
+        assertThat(values.read(KEY, value).object()).isEqualTo(secret());
+    }
 }
