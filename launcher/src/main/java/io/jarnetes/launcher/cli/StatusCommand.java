@@ -1,5 +1,9 @@
 package io.jarnetes.launcher.cli;
 
+import io.jarnetes.kubemodel.Json;
+import io.jarnetes.launcher.status.Diagnosis;
+import io.jarnetes.launcher.status.Finding;
+import tools.jackson.databind.node.ObjectNode;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.output.Terminal;
@@ -18,38 +22,54 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 
-/** {@code jarnetes status}: prints a table of the components that run on a data directory. */
+/** {@code jarnetes status}: prints the {@link Diagnosis} of the cluster on a data directory. */
 public final class StatusCommand extends OwnCommand {
 
     private static final String USAGE =
             """
-            Usage: jarnetes status [--data-dir DIR]
+            Usage: jarnetes status [--data-dir DIR] [-o json]
 
-            Asks every component for its health, and shows which ones are stopped or were restarted,
-            and why. The exit status is 0 if all are healthy.
+            Asks every component for its health. If something is wrong, shows the cause, what fails
+            because of it, and the commands that help. It changes nothing. The exit status is 0 if
+            the cluster is healthy.
             """;
 
     private final Flag<String> dataDir = flags.dataDir("The directory given to `up`.");
+    private final Flag<String> output = flags.string("output", "text", "text or json.");
 
     public StatusCommand() {
         super("status", USAGE);
+        flags.shorthand('o', output);
     }
 
     @Override
     protected int run(Invocation invocation, List<String> words) {
         flagsOnly(words);
+        if (!List.of("text", "json").contains(output.get())) {
+            throw new UserException("--output %s: must be text or json".formatted(output.get()));
+        }
         Path dir = OwnFlags.directory(dataDir);
         if (!DirectoryLock.isHeld(dir)) {
             throw new UserException(DataDirectory.nothingRuns(dir));
         }
-        HealthCheck check = HealthCheck.of(dir, Remembered.read(dir));
-        List<ComponentHealth> components = check.all();
-        StatusTable table = new StatusTable(components, StatusFile.read(dir), Instant.now());
-        check.conflict(components).ifPresent(why -> table.split(OneCluster.message(dir, why)));
-        FaultFile.read(dir).forEach(table::fault);
-        invocation
-                .out()
-                .print(CommandName.of(invocation.env()).in(table.text(Terminal.width(invocation))));
-        return table.healthy() ? 0 : 1;
+        Diagnosis diagnosis = Diagnosis.withMembersData(dir);
+        CommandName name = CommandName.of(invocation.env());
+        if (output.get().equals("json")) {
+            invocation.out().println(json(diagnosis, name).toPrettyString());
+        } else {
+            for (Finding finding : diagnosis.findings()) {
+                invocation.out().print(finding.calling(name).text() + "\n\n");
+            }
+            invocation.out().print(name.in(diagnosis.table().text(Terminal.width(invocation))));
+        }
+        return diagnosis.findings().isEmpty() ? 0 : 1;
+    }
+
+    private static ObjectNode json(Diagnosis diagnosis, CommandName name) {
+        return Json.of(
+                "healthy", diagnosis.findings().isEmpty(),
+                "findings", diagnosis.findings().stream().map(each -> each.calling(name)).toList(),
+                "components", diagnosis.table().rows(),
+                "notes", diagnosis.table().notes().stream().map(name::in).toList());
     }
 }

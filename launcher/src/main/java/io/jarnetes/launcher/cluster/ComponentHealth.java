@@ -16,6 +16,11 @@ public record ComponentHealth(
         String version,
         String address) {
 
+    /** Its name for {@code member} and {@code logs}. */
+    public String component() {
+        return name.equals(HealthCheck.NODES) ? Switches.NODES : name;
+    }
+
     public List<String> cells() {
         return List.of(name, health, leader, version, address);
     }

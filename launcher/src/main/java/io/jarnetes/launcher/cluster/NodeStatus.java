@@ -17,10 +17,6 @@ final class NodeStatus {
         return api.get("/api/v1/nodes/" + node + "/proxy/healthz").isPresent();
     }
 
-    static boolean ready(String json) {
-        return ready(new JsonMapper().readTree(json));
-    }
-
     static boolean ready(JsonNode node) {
         for (JsonNode condition : node.path("status").path("conditions")) {
             if (condition.path("type").asString("").equals("Ready")) {

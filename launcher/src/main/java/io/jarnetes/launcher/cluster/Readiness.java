@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.cluster;
 
+import java.time.Instant;
 import io.jarnetes.kubeclient.StoppedException;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
@@ -18,7 +19,7 @@ import java.util.stream.IntStream;
 
 /**
  * Decides whether a control plane is ready: etcd has a leader, /readyz is ok, {@code default} has
- * its ServiceAccount, controller-manager and scheduler hold their leases, and every node that it
+ * its ServiceAccount, controller-manager and scheduler have renewed their leases, and every node that it
  * starts is Ready. Components that don't run are left out.
  */
 public final class Readiness {
@@ -33,7 +34,7 @@ public final class Readiness {
     private final ApiProbe api;
     private final Progress progress;
     private final Map<String, Check> open = new LinkedHashMap<>();
-    private int passed;
+    private final Instant began = Instant.now();
 
     private record Check(String detail, BooleanSupplier holds) {
         CompletableFuture<Boolean> ask() {
@@ -53,9 +54,10 @@ public final class Readiness {
         String url = lines.apiserverUrl();
         open.put("etcd", new Check(String.join(" ", lines.etcdEndpoints()), etcd::healthy));
         open.put(API_SERVER, new Check(url, api::isReady));
-        for (String name : List.of("kube-controller-manager", "kube-scheduler")) {
+        for (String name : LeaderLease.COMPONENTS) {
             if (options.components().holdsLease(name)) {
-                open.put(name, new Check("holds its lease", () -> leads(name, identity)));
+                LeaderLease lease = new LeaderLease(identity);
+open.put(name, new Check("holds its lease", () -> leads(name, lease)));
             }
         }
         IntStream.range(0, options.nodes())
@@ -98,7 +100,6 @@ public final class Readiness {
                     return false;
                 }
                 progress.up(name, Objects.requireNonNull(open.remove(name)).detail());
-                passed++;
             }
         }
         return true;
@@ -129,40 +130,12 @@ public final class Readiness {
         }
     }
 
-    /** How many checks have passed. */
-    public int passed() {
-        return passed;
-    }
-
-    /** The components that aren't ready, for the message after a time-out. */
-    public String missing() {
-        String names = String.join(", ", open.keySet());
-        // Checks pass in order, so everything but the containers is ready.
-        return names.matches("worker-1(,.*)?")
-                ? names + " (does a firewall keep Docker's network from the API server's port?)"
-                : names;
-    }
-
     private boolean exists(String path) {
         return api.get(path).isPresent();
     }
 
-    private boolean leads(String name, String identity) {
-        return leads(api, name, identity);
-    }
-
-    /** Whether a component holds its lease. */
-    static boolean leads(ApiProbe api, String name, String identity) {
-        return holds(lease(api, name), identity);
-    }
-
-    static Optional<String> lease(ApiProbe api, String name) {
-        return api.get("/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/" + name);
-    }
-
-    static boolean holds(Optional<String> lease, String identity) {
-        return lease.filter(text -> text.contains("\"holderIdentity\":\"" + identity + "\""))
-                .isPresent();
+    private boolean leads(String name, LeaderLease lease) {
+        return lease.renewed(LeaderLease.of(api.ask(LeaderLease.path(name))), began, Instant.now());
     }
 
     private boolean workerReady(String node) {
@@ -174,6 +147,6 @@ public final class Readiness {
     }
 
     private boolean nodeReady(String node) {
-        return api.get("/api/v1/nodes/" + node).filter(body -> NodeStatus.ready(body)).isPresent();
+        return NodeStatus.ready(api.ask("/api/v1/nodes/" + node).json());
     }
 }

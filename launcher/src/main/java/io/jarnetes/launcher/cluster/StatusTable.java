@@ -21,7 +21,7 @@ public final class StatusTable {
 
     public StatusTable(List<ComponentHealth> answers, List<ComponentStatus> statuses, Instant now) {
         for (ComponentHealth answer : answers) {
-            String name = answer.name().equals(HealthCheck.NODES) ? "node" : answer.name();
+            String name = answer.component();
             ComponentHealth row = answer;
             for (ComponentStatus status : statuses) {
                 if (status.name().equals(name)) {
@@ -31,6 +31,17 @@ public final class StatusTable {
             }
             rows.add(row);
         }
+        for (ComponentStatus status : statuses) {
+            // Nobody asks a member that has left etcd's cluster.
+            if (status.state() == ComponentStatus.State.REMOVED && !has(status.name())) {
+                int members = (int) rows.stream().filter(row -> row.name().startsWith("etcd-")).count();
+                rows.add(members, new ComponentHealth(status.name(), true, "removed", "-", "-", "-"));
+            }
+        }
+    }
+
+    private boolean has(String name) {
+        return rows.stream().anyMatch(row -> row.name().equals(name));
     }
 
     private static ComponentHealth corrected(
@@ -73,16 +84,13 @@ public final class StatusTable {
      * gets a row of its own.
      */
     public void fault(String member, String words) {
-        if (rows.stream().noneMatch(row -> row.name().equals(member))) {
+        if (!has(member) && !member.startsWith("etcd-")) {
             rows.add(new ComponentHealth(member, false, words, "-", "-", "-"));
         }
-        notes.add(
-                "%s was %s on purpose; `jarnetes member mend` undoes that"
-                        .formatted(member, words));
     }
 
     /** Marks the members that call themselves healthy, although they aren't one cluster. */
-    public void split(String sentence) {
+    public void split() {
         rows.replaceAll(row ->
                 row.name().startsWith("etcd-") && !row.version().equals("-")
                         ? new ComponentHealth(
@@ -93,7 +101,19 @@ public final class StatusTable {
                                 row.version(),
                                 row.address())
                         : row);
+    }
+
+    /** Adds a line below the table, which doesn't make the cluster unhealthy. */
+    public void remark(String sentence) {
         notes.add(sentence);
+    }
+
+    public List<ComponentHealth> rows() {
+        return List.copyOf(rows);
+    }
+
+    public List<String> notes() {
+        return List.copyOf(notes);
     }
 
     public boolean healthy() {

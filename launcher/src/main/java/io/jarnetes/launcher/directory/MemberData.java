@@ -72,6 +72,15 @@ public record MemberData(
         }
     }
 
+    /** Whether the database can be opened and has keys, whatever has become of the WAL. */
+    public static boolean hasKeys(Path folder) {
+        try (Db db = Db.open(Disk.real(), database(folder), READING)) {
+            return db.view(tx -> cursor(tx, Bucket.KEY).first());
+        } catch (RuntimeException e) {
+            return false;
+        }
+    }
+
     /** Whether a running member has the database that lies in this folder. */
     public static boolean isInUse(Path folder) {
         try (Db _ = Db.open(Disk.real(), database(folder), READING)) {

@@ -1,5 +1,10 @@
 package io.jarnetes.launcher.network;
 
+import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.Trees;
+import java.util.ArrayList;
+import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
@@ -24,6 +29,9 @@ public final class ApiProbe implements AutoCloseable {
      * the same request again and again.
      */
     public static final Duration STARTING = Duration.ofSeconds(30);
+
+    /** Secrets whose key is lost don't count here: the rest of the cluster is still of use. */
+    public static final String READY = "/readyz?exclude=informer-sync";
 
     private final ApiClient connection;
     private final ApiClient client;
@@ -90,31 +98,67 @@ public final class ApiProbe implements AutoCloseable {
         return new ApiProbe(new KubeConfig(server, null, null, null, null, true), limit);
     }
 
+    /** A probe of the API server with a component's own credentials. */
+    public static ApiProbe of(Path kubeconfig, Duration limit) throws IOException {
+        return new ApiProbe(KubeConfig.load(kubeconfig), limit);
+    }
+
     /** The body of a successful GET; empty if it fails. */
     public Optional<String> get(String path) {
+        Answer answer = ask(path);
+        return answer.ok() ? Optional.of(answer.text()) : Optional.empty();
+    }
+
+    public Answer ask(String path) {
         long began = System.nanoTime();
         try {
-            return Optional.of(client.text(path));
+            return Answer.success(client.text(path));
         } catch (ApiException e) {
             if (System.nanoTime() - began >= limit.toNanos()) {
                 timedOut = true;
             }
-            return Optional.empty();
+            return failure(e);
         }
     }
 
-    /** The answer to a successful POST; empty if it fails. */
-    public Optional<JsonNode> post(String path, Map<String, Object> body) {
+    /**
+     * @param method POST or PUT
+     */
+    public Answer send(String method, String path, ObjectNode body) {
+        return send(client, method, path, body);
+    }
+
+    private static Answer send(ApiClient client, String method, String path, ObjectNode body) {
         try {
-            return Optional.of(client.create(path, JsonMapper.shared().valueToTree(body)).tree());
+            KubeObject answer = method.equals("PUT") ? client.update(path, body) : client.create(path, body);
+            return new Answer(200, "", answer.tree());
         } catch (ApiException e) {
-            return Optional.empty();
+            return failure(e);
         }
     }
 
-    /** Secrets whose key is lost don't count here: the rest of the cluster is still of use. */
+    /**
+     * Asks the API server whether it would accept a write, which it doesn't store.
+     *
+     * @param user whom to impersonate; empty for nobody
+     */
+    public Answer dryRun(String user, String method, String path, ObjectNode body, Duration time) {
+        List<Map.Entry<String, String>> headers = new ArrayList<>();
+        if (!user.isEmpty()) {
+            headers.add(Map.entry("impersonate-user", user));
+        }
+        if (user.startsWith("system:node:")) {
+            headers.add(Map.entry("impersonate-group", "system:nodes"));
+        }
+        return send(client.withTimeout(time).withHeaders(headers), method, path + "?dryRun=All", body);
+    }
+
+    private static Answer failure(ApiException e) {
+        return new Answer(e.code(), String.valueOf(e.getMessage()), e.status() instanceof ObjectNode status ? status : Trees.object());
+    }
+
     public boolean isReady() {
-        return get("/readyz?exclude=informer-sync").isPresent();
+        return ask(READY).ok();
     }
 
     /** What to say of a server that hasn't answered: it may be gone, or only slow. */

@@ -1,5 +1,7 @@
 package io.jarnetes.launcher.status;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.ShellSyntax;
 import java.nio.file.Path;
@@ -16,22 +18,43 @@ public record Cures(Path dir) {
         return "jarnetes " + ShellSyntax.current().line(all);
     }
 
-    /** Needs {@link #connect}, which {@link Diagnosis} puts before it. */
+    /** {@link Diagnosis} puts the command before it that connects the shell. */
     public String kubectl(String... words) {
-        return "kubectl " + ShellSyntax.current().line(List.of(words));
+        return "kubectl " + ShellSyntax.current().line(List.of(words)) + context();
     }
 
-    /** Needs {@link #connect} too. It is the jar's etcdctl, because the user may have no other. */
+    /** An exercise may have switched the kubeconfig to another user, or another cluster. */
+    private String context() {
+        try {
+            if (Files.readAllLines(dir.resolve("pki/admin.kubeconfig")).contains("current-context: jarnetes")) {
+                return "";
+            }
+        } catch (IOException e) {
+            // That is a finding of its own, and the repaired file has these entries.
+        }
+        return " --cluster kubernetes-the-hard-way --user admin";
+    }
+
+    /** The jar's etcdctl, because the user may have no other. */
     public String etcdctl(String... words) {
         return "jarnetes etcdctl " + ShellSyntax.current().line(List.of(words));
     }
 
-    /** Points kubectl and etcdctl at this cluster, so that no other one is "repaired". */
-    String connect() {
-        return ShellSyntax.current().evaluate(jarnetes("env", "--allow-unready"));
+    String delete(List<String> range) {
+        return etcdctl("del") + " " + ShellSyntax.current().line(range);
     }
 
-    static boolean needsConnection(String command) {
-        return command.startsWith("kubectl ") || command.startsWith("jarnetes etcdctl ");
+    String logs(String component) {
+        return jarnetes("logs", component, "--tail", "20");
+    }
+
+    /** First points kubectl and etcdctl at this cluster, so that no other one is "repaired". */
+    Finding connected(Finding finding) {
+        if (finding.commands().stream().noneMatch(line -> line.startsWith("kubectl ") || line.startsWith("jarnetes etcdctl "))) {
+            return finding;
+        }
+        List<String> commands = new ArrayList<>(finding.commands());
+        commands.addFirst(ShellSyntax.current().evaluate(jarnetes("env", "--allow-unready")));
+        return new Finding(finding.kind(), finding.cause(), finding.effects(), commands);
     }
 }

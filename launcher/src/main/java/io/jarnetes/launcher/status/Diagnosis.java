@@ -1,40 +1,151 @@
 package io.jarnetes.launcher.status;
 
-import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.directory.StatusFile;
+import io.jarnetes.launcher.cluster.ComponentHealth;
+import io.jarnetes.launcher.cluster.StatusTable;
+import io.jarnetes.launcher.cluster.Survey;
+import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.network.ApiProbe;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
-/** What is wrong with a running cluster at one moment. */
+/**
+ * What is wrong with a running cluster at one moment. The layers are checked from the bottom up:
+ * certificates, etcd, the API server, and its clients. What fails above a broken layer is an effect,
+ * and not a finding of its own.
+ */
 public final class Diagnosis {
 
-    private final List<Finding> findings;
+    private final Findings found = new Findings();
+    private final Evidence seen;
 
-    private Diagnosis(List<Finding> findings) {
-        this.findings = findings;
+    private Diagnosis(Evidence seen) {
+        this.seen = seen;
     }
 
-    /** Asks the cluster that runs on a data directory. Silent components make this take seconds. */
+    /**
+     * Asks the cluster that runs on a data directory. Silent components make this take seconds. It
+     * opens no file that the cluster has locked, so the cluster's own process may call it.
+     */
     public static Diagnosis of(Path dir) {
-        return new Diagnosis(
-                StatusFile.read(dir).stream()
-                        .filter(status -> status.state() == ComponentStatus.State.FAILED)
-                        .map(status ->
-                                new Finding(
-                                        "component-failed",
-                                        status.name() + " has ended: " + status.lastReason(),
-                                        List.of(),
-                                        List.of(new Cures(dir).jarnetes("logs", status.name()))))
-                        .toList());
+        return of(dir, false);
     }
 
-    /** Everything that is wrong, the root cause first. */
+    private static Diagnosis of(Path dir, boolean membersData) {
+        CompletableFuture<List<Finding>> files = Survey.aside(() -> CertificateCheck.findings(dir, false));
+        try (Survey survey = new Survey(dir, Remembered.read(dir))) {
+            Diagnosis diagnosis = new Diagnosis(Evidence.gather(dir, survey));
+            diagnosis.check(diagnosis.table().healthy() ? files.join() : CertificateCheck.findings(dir, true), membersData);
+            return diagnosis;
+        }
+    }
+
+    /** Also compares the members' databases, which is only for a process beside the cluster's. */
+    public static Diagnosis withMembersData(Path dir) {
+        return of(dir, true);
+    }
+
+    private void check(List<Finding> certificates, boolean membersData) {
+        for (Finding finding : certificates) {
+            found.add(finding, true);
+        }
+        if (certificates.isEmpty()) {
+            checkServers(membersData);
+        }
+        checkRest();
+    }
+
+    private void checkServers(boolean membersData) {
+        Survey survey = seen.survey();
+        ComponentCheck components = new ComponentCheck(seen, found);
+        // Without this, each further request could wait for the whole time limit.
+        boolean answers = survey.get(Survey.NODES).code() != 0;
+        if (answers) {
+            survey.prefetch(ObjectCheck.PATHS);
+            survey.prefetch(AdmissionCheck.PATHS);
+        }
+        boolean etcdWorks = new MemberCheck(seen, found, components).run(membersData);
+        if (!found.blocked()) {
+            new EtcdRefusals(seen, found).run();
+        }
+        boolean serves = answers && etcdWorks && !found.blocked();
+        ObjectCheck objects = new ObjectCheck(seen, found);
+        for (Finding finding : EncryptionCheck.findings(seen.cures().dir(), serves && objects.cannotDecrypt(), table().healthy())) {
+            found.add(finding, true);
+            found.explain("kube-apiserver");
+        }
+        components.stopped();
+        if (serves) {
+            objects.unreadable();
+        }
+        if (serves && survey.get(ApiProbe.READY).ok()) {
+            objects.rbac();
+            AdmissionCheck admission = new AdmissionCheck(seen, found);
+            admission.tryWrites();
+            if (!table().healthy()) {
+                new LeaseCheck(seen, found).run();
+            }
+            components.crashed();
+            new NodeCheck(seen, found).run(admission.podSelector());
+            admission.deadWebhooks();
+            objects.apiServices();
+        } else {
+            components.crashed();
+        }
+        if (!etcdWorks && !found.isEmpty()) {
+            symptomsAreEffects();
+        }
+    }
+
+    /** Makes sure that a cluster without findings is healthy and ready. */
+    private void checkRest() {
+        if (found.blocked()) {
+            symptomsAreEffects();
+            return;
+        }
+        List<ComponentHealth> rest = unexplained();
+        if (!rest.isEmpty()) {
+            ComponentHealth first = rest.getFirst();
+            found.add(
+                    new Finding(
+                            seen.wasReady() ? "component-unhealthy" : "starting",
+                            (seen.wasReady() ? "%s isn't healthy (%s); its log may say why" : "the start still waits for %s (%s)")
+                                    .formatted(first.name(), first.health()),
+                            rest.size() > 1 ? List.of(notWorking(rest.subList(1, rest.size()))) : List.of(),
+                            List.of(seen.cures().logs(first.component()))));
+        } else if (found.isEmpty() && !seen.wasReady()) {
+            found.add(
+                    new Finding("starting", "the cluster isn't ready yet", List.of(), List.of(seen.cures().jarnetes("env", "--wait", "60"))));
+        }
+    }
+
+    private void symptomsAreEffects() {
+        List<ComponentHealth> rest = unexplained();
+        if (!rest.isEmpty()) {
+            found.addEffect(notWorking(rest));
+            rest.forEach(row -> found.explain(row.component()));
+        }
+    }
+
+    private List<ComponentHealth> unexplained() {
+        return table().rows().stream().filter(row -> !row.healthy() && !found.explains(row.component())).toList();
+    }
+
+    private static String notWorking(List<ComponentHealth> rows) {
+        return "not healthy: " + String.join(", ", rows.stream().map(ComponentHealth::name).toList());
+    }
+
+    /** Everything that is wrong, the root cause first; empty for a healthy cluster. */
     public List<Finding> findings() {
-        return findings;
+        return found.isEmpty() ? List.of() : found.all().stream().map(seen.cures()::connected).toList();
     }
 
     /** The findings that keep the cluster from becoming ready until somebody repairs it. */
     public List<Finding> causes() {
-        return findings;
+        return findings().stream().filter(found::blocks).toList();
+    }
+
+    public StatusTable table() {
+        return seen.table();
     }
 }

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.status;
 
+import java.util.stream.Stream;
 import io.jarnetes.launcher.text.CommandName;
 import java.util.List;
 
@@ -16,8 +17,14 @@ public record Finding(String kind, String cause, List<String> effects, List<Stri
     private static final String INDENT = "  ";
 
     public Finding {
+        // A cause quotes keys and webhooks' messages, which mustn't pass for further lines.
+        cause = cause.replaceAll("\\p{Cc}", " ");
         effects = List.copyOf(effects);
         commands = List.copyOf(commands);
+    }
+
+    Finding withEffects(List<String> more) {
+        return new Finding(kind, cause, Stream.concat(effects.stream(), more.stream()).distinct().toList(), commands);
     }
 
     /** With the name by which the user calls this program in place of {@code jarnetes}. */

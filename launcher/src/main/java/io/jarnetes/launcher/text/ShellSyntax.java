@@ -73,6 +73,16 @@ public record ShellSyntax(UserShell shell) {
         };
     }
 
+    /** The command that gives a file or directory another path. */
+    public String move(Path from, Path to) {
+        String paths = quoted(from) + " " + quoted(to);
+        return switch (shell) {
+            case SH, FISH -> "mv " + paths;
+            case POWERSHELL -> "Move-Item -LiteralPath " + paths;
+            case CMD -> "move " + paths;
+        };
+    }
+
     /** The command that runs the {@link #exports} which another command prints. */
     public String evaluate(String command) {
         return switch (shell) {

@@ -148,6 +148,16 @@ public final class ApiClient implements AutoCloseable {
         return new ApiClient(http, login, userAgent, timeout, metrics, Use.EVENTS);
     }
 
+    /** The same client, which adds these headers to its requests, as for impersonation. */
+    public ApiClient withHeaders(List<Map.Entry<String, String>> more) {
+        Login extended = () -> {
+            List<Map.Entry<String, String>> headers = login.headers();
+            headers.addAll(more);
+            return headers;
+        };
+        return new ApiClient(http, extended, userAgent, timeout, metrics, Use.DERIVED);
+    }
+
     /** The same user with another name in managed fields. */
     public ApiClient withUserAgent(String agent) {
         return new ApiClient(http, login, agent, timeout, metrics, Use.DERIVED);

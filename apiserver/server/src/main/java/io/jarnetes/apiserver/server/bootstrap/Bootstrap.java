@@ -122,6 +122,7 @@ public final class Bootstrap implements AutoCloseable {
      *     the rest is done
      */
     public void start(Runnable definitions) {
+        hooks.damage(new DamageReport(storage, seeder, hooks, settings.rbac));
         steps.loop("namespaces", Hooks.NAMESPACES, NAMESPACES, this::namespaces);
         if (settings.rbac) {
             steps.once("rbac", Hooks.RBAC, () -> new RbacBootstrap(seeder).run());

@@ -1,5 +1,8 @@
 package io.jarnetes.apiserver.server.bootstrap;
 
+import org.jspecify.annotations.Nullable;
+import io.jarnetes.kubemodel.Trees;
+import tools.jackson.databind.node.ObjectNode;
 import io.jarnetes.apiserver.server.health.HealthCheck;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,6 +71,7 @@ public final class Hooks {
 
     private final Map<String, AtomicBoolean> done = new LinkedHashMap<>();
     private volatile Optional<String> secrets = Optional.of("the Secrets have not been read yet");
+    private volatile @Nullable DamageReport damage;
 
     /**
      * @param rbac whether an RBAC policy has to be created
@@ -110,6 +114,16 @@ public final class Hooks {
     /** Notes why the stored Secrets can't be read; empty once they can. */
     void secrets(Optional<String> failure) {
         secrets = failure;
+    }
+
+    void damage(DamageReport report) {
+        damage = report;
+    }
+
+    /** See {@link DamageReport}; empty until the bootstrap has begun. */
+    public ObjectNode damage() {
+        DamageReport report = damage;
+        return report == null ? Trees.object() : report.tree();
     }
 
     /** Keeps a server that has started without a needed encryption key from getting requests. */

@@ -1,5 +1,7 @@
 package io.jarnetes.apiserver.server.bootstrap;
 
+import java.util.regex.Pattern;
+import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.informers.Informer;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.DeleteOptions;
@@ -28,6 +30,9 @@ final class RbacBootstrap {
                     "ClusterRoleBinding", "clusterrolebindings",
                     "Role", "roles",
                     "RoleBinding", "rolebindings");
+
+    private static final Pattern OF_COMPONENTS =
+            Pattern.compile("system:(controller:.*|kube-controller-manager|(kube|volume)-scheduler)");
 
     private final Seeder seeder;
 
@@ -58,6 +63,37 @@ final class RbacBootstrap {
             }
         }
         seeder.all(writes);
+    }
+
+    /** The roles and bindings of the controllers and the scheduler that are missing or reduced. */
+    List<ObjectNode> damaged() {
+        List<ObjectNode> damaged = new ArrayList<>();
+        for (ObjectNode wanted : PolicyText.read()) {
+            String kind = Trees.text(wanted, "kind");
+            String name = Trees.name(wanted);
+            if (!kind.startsWith("Cluster") || !OF_COMPONENTS.matcher(name).matches()) {
+                continue;
+            }
+            ObjectNode found =
+                    seeder.cached(GROUP, RESOURCES.getOrDefault(kind, ""), "", name)
+                            .map(StoredObject::tree)
+                            .orElse(null);
+            if (found == null || !grantsAll(found, wanted)) {
+                damaged.add(
+                        Trees.object()
+                                .put("kind", kind)
+                                .put("name", name)
+                                .put("missing", found == null)
+                                .put("protected", found != null && protectedFromUpdate(found)));
+            }
+        }
+        return damaged;
+    }
+
+    private static boolean grantsAll(ObjectNode found, ObjectNode wanted) {
+        String field = wanted.has("rules") ? "rules" : "subjects";
+        return wanted.path("roleRef").equals(found.path("roleRef"))
+                && Trees.items(found, field).containsAll(Trees.items(wanted, field));
     }
 
     private static boolean protectedFromUpdate(ObjectNode found) {

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.routes;
 
+import io.jarnetes.apiserver.server.http.answers.Answers;
 import io.jarnetes.apiserver.server.bootstrap.Hooks;
 import io.jarnetes.apiserver.server.health.EtcdProbes;
 import io.jarnetes.apiserver.server.health.HealthCheck;
@@ -16,6 +17,9 @@ import java.util.Optional;
 /** {@code /healthz}, {@code /livez}, {@code /readyz}, and a path below them for each check. */
 @Singleton
 public final class HealthPaths {
+
+    /** Not upstream's. The default policy allows it only to administrators. */
+    public static final String DAMAGE = "/debug/damage";
 
     private final ApiServerConfig config;
     private final EtcdProbes probes;
@@ -71,6 +75,10 @@ public final class HealthPaths {
         handle(mux, "healthz", healthy);
         handle(mux, "livez", live);
         handle(mux, "readyz", ready);
+        mux.handle(DAMAGE, (request, response) -> {
+            Answers.onlyGet(request);
+            Answers.json(response, 200, Answers.tree(hooks.damage(), false));
+        });
     }
 
     private void handle(PathMux mux, String name, List<HealthCheck> checks) {

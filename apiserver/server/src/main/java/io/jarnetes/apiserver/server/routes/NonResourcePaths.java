@@ -120,6 +120,7 @@ public final class NonResourcePaths {
         paths.remove("/version/");
         paths.remove("/index.html");
         paths.remove("/api/");
+        paths.remove(HealthPaths.DAMAGE);
         paths.remove("/.well-known/openid-configuration/");
         paths.remove("/openid/v1/jwks/");
         ArrayNode array = Trees.array();

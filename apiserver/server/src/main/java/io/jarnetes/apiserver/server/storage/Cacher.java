@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.storage;
 
+import java.util.ArrayList;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdFeed;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdKv;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
@@ -421,6 +422,16 @@ final class Cacher implements EtcdFeed.Sink {
     private void publish(CacheEvent event) {
         history.add(event);
         watchers.concernedBy(event).forEach(watcher -> watcher.offer(event));
+    }
+
+    List<String> unreadable(int most) {
+        List<String> errors = new ArrayList<>();
+        lock.get(contents::broken)
+                .visit(prefix, EtcdKv.prefixEnd(prefix), each -> {
+                    errors.add(String.valueOf(each.why().getMessage()));
+                    return errors.size() < most;
+                });
+        return errors;
     }
 
     @Override

@@ -99,6 +99,11 @@ public final class Lister {
         }
     }
 
+    /** The errors of the first values that the cache can't read; empty until it is loaded. */
+    public List<String> unreadable(int most) {
+        return cacher.unreadable(most);
+    }
+
     /** The number of objects in the cache; 0 until it is loaded. */
     public int count() {
         return cacher.size();

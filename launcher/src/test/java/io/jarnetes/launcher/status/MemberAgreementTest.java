@@ -1,5 +1,9 @@
-package io.jarnetes.launcher.cluster;
+package io.jarnetes.launcher.status;
 
+import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.cluster.EtcdProbe;
+import io.jarnetes.launcher.cluster.MemberAnswers;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.log.Log;
@@ -32,11 +36,13 @@ class MemberAgreementTest {
                 ApiProbe one = EtcdProbe.probe("http://127.0.0.1:" + first.port(), null);
                 ApiProbe two = EtcdProbe.probe("http://127.0.0.1:" + second.port(), null)) {
             assertThat(
-                            new MemberAgreement(Map.of("etcd-1", one, "etcd-2", two))
-                                    .conflict(dir)
-                                    .orElse(""))
+                            MemberAgreement.conflict(List.of(ask(one), ask(two))).orElse(""))
                     .isEqualTo(conflict);
         }
+    }
+
+    private MemberAnswers ask(ApiProbe probe) {
+        return MemberAnswers.ask(new CommandLines.Member("etcd", dir, "", ""), probe);
     }
 
     private static WebServer member(int cluster, int id, int compacted, int hash)
@@ -53,7 +59,7 @@ class MemberAgreementTest {
                 Thread::startVirtualThread,
                 (request, response) ->
                         response.sendText(
-                                request.path().startsWith("/v3/") ? 200 : 404,
+                                200,
                                 "application/json",
                                 answer),
                 Log.none());

@@ -1,0 +1,29 @@
+package io.jarnetes.apiserver.server.bootstrap;
+
+import io.jarnetes.apiserver.server.storage.Storage;
+import io.jarnetes.kubemodel.Trees;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The damage that only the server knows of, for {@code jarnetes status}, which would otherwise have
+ * to list every resource. It comes from the caches.
+ */
+record DamageReport(Storage storage, Seeder seeder, Hooks hooks, boolean rbac) {
+
+    /** For each resource. */
+    private static final int MOST_UNREADABLE = 20;
+
+    ObjectNode tree() {
+        ObjectNode report = Trees.object();
+        ArrayNode unreadable = report.putArray("unreadable");
+        for (Storage.Resource resource : storage.resources()) {
+            resource.lister().unreadable(MOST_UNREADABLE).forEach(unreadable::add);
+        }
+        // The policy itself may be among the unreadable values.
+        if (rbac && hooks.finished(Hooks.RBAC) && unreadable.isEmpty()) {
+            report.putArray("rbac").addAll(new RbacBootstrap(seeder).damaged());
+        }
+        return report;
+    }
+}

@@ -1,0 +1,48 @@
+package io.jarnetes.launcher.cluster;
+
+import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.objects.Lease;
+import io.jarnetes.launcher.network.Answer;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The Lease of the controller manager or the scheduler. Its holder's name outlasts the holder, and
+ * restarts of {@code up} too, so only a renewal shows that the component works.
+ */
+public final class LeaderLease {
+
+    public static final List<String> COMPONENTS = List.of("kube-controller-manager", "kube-scheduler");
+    public static final String PATH = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases";
+
+    private final String identity;
+    private volatile @Nullable String firstRenewal;
+
+    LeaderLease(String identity) {
+        this.identity = identity;
+    }
+
+    public static String path(String component) {
+        return PATH + "/" + component;
+    }
+
+    public static Lease of(Answer answer) {
+        return new Lease(KubeObject.of(answer.json()));
+    }
+
+    /**
+     * Whether our component has renewed it between two times, or since the first call. The latter
+     * also works if its clock differs from the caller's, or was put back.
+     */
+    boolean renewed(Lease lease, Instant from, Instant to) {
+        if (!lease.holder().equals(identity)) {
+            return false;
+        }
+        if (firstRenewal == null) {
+            firstRenewal = lease.renewTime();
+        }
+        Instant at = KubeObject.time(lease.renewTime()).orElse(Instant.MIN);
+        return !lease.renewTime().equals(firstRenewal) || !(at.isBefore(from) || at.isAfter(to));
+    }
+}

@@ -1,0 +1,138 @@
+package io.jarnetes.launcher.status;
+
+import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.launcher.network.Answer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Finds the webhooks, policies and quotas that refuse the {@link Trials}, and dead webhooks. */
+final class AdmissionCheck {
+
+    private static final String GROUP = "/apis/admissionregistration.k8s.io/v1/";
+    private static final String MUTATING = GROUP + "mutatingwebhookconfigurations";
+    private static final String VALIDATING = GROUP + "validatingwebhookconfigurations";
+
+    static final List<String> PATHS =
+            List.of(MUTATING, VALIDATING, GROUP + "mutatingadmissionpolicybindings", GROUP + "validatingadmissionpolicybindings");
+
+    private final Evidence seen;
+    private final Findings found;
+    private final List<Webhook> webhooks = new ArrayList<>();
+    private final Set<String> blamed = new HashSet<>();
+    private Map<String, String> podSelector = Map.of();
+
+    AdmissionCheck(Evidence seen, Findings found) {
+        this.seen = seen;
+        this.found = found;
+        for (String path : List.of(MUTATING, VALIDATING)) {
+            for (ObjectNode configuration : seen.survey().get(path).items()) {
+                String kind = path.substring(GROUP.length(), path.length() - 1);
+                for (JsonNode webhook : Trees.items(configuration, "webhooks")) {
+                    webhooks.add(new Webhook(kind, Trees.name(configuration), webhook));
+                }
+            }
+        }
+    }
+
+    void tryWrites() {
+        boolean hooks = false;
+        for (String path : PATHS) {
+            hooks |= !seen.survey().get(path).items().isEmpty();
+        }
+        Trials trials = new Trials(seen);
+        List<Trials.Trial> creations = trials.creations(false, hooks);
+        List<Trials.Trial> all = new ArrayList<>(hooks ? trials.others() : List.of());
+        Answer refusal = firstRefusal(creations);
+        if (refusal != null && refusal.code() / 100 == 4) {
+            // A rule that a Deployment can satisfy isn't damage.
+            creations = trials.creations(true, hooks);
+            if (firstRefusal(creations) == null) {
+                seen.table().remark("a plain Deployment in default is refused: " + refusal.text());
+            }
+        }
+        all.addAll(creations);
+        List<Trials.Trial> unexplained = new ArrayList<>();
+        for (Trials.Trial trial : all) {
+            if (!trial.passed() && !blame(trial)) {
+                unexplained.add(trial);
+            } else if (trial.effect().equals(Trials.POD)) {
+                podSelector = Trees.map(trial.answer().join().json(), "spec", "nodeSelector");
+            }
+        }
+        if (!unexplained.isEmpty() && found.isEmpty() && seen.table().healthy() && seen.wasReady()) {
+            Trials.Trial first = unexplained.getFirst();
+            found.add(new Finding("write-refused", "the API server refuses a write: " + first.answer().join().text(),
+                    List.of(first.effect()), List.of(seen.cures().logs("kube-apiserver"))));
+        }
+    }
+
+    private static @Nullable Answer firstRefusal(List<Trials.Trial> trials) {
+        for (Trials.Trial trial : trials) {
+            if (!trial.passed()) {
+                return trial.answer().join();
+            }
+        }
+        return null;
+    }
+
+    /** The node selector that admission gives a new Pod. */
+    Map<String, String> podSelector() {
+        return podSelector;
+    }
+
+    /** Returns false if the refusal doesn't say who has made it. */
+    private boolean blame(Trials.Trial trial) {
+        String text = trial.answer().join().text();
+        Matcher webhook = Pattern.compile("(failed calling|admission) webhook \"(.*?)\".*").matcher(text);
+        if (webhook.find()) {
+            // Names are unique only within a configuration.
+            List<Webhook> named = webhooks.stream().filter(each -> each.name().equals(webhook.group(2))).toList();
+            List<Webhook> dead = named.stream().filter(each -> each.silence(seen.survey()).isPresent()).toList();
+            (dead.isEmpty() ? named : dead).forEach(each -> blame(each, webhook.group(), trial));
+            return !named.isEmpty();
+        }
+        Matcher policy =
+                Pattern.compile("(ValidatingAdmissionPolicy|policy) ['\"](.*?)['\"](?: with binding '(.*?)')? denied request.*").matcher(text);
+        if (policy.find()) {
+            String kind = policy.group(1).equals("policy") ? "mutatingadmissionpolicy" : "validatingadmissionpolicy";
+            String binding = policy.group(3);
+            String command = binding == null ? seen.cures().kubectl("delete", kind, policy.group(2)) : seen.cures().kubectl("delete", kind + "binding", binding);
+            found.add(new Finding("admission-policy", policy.group(), List.of(trial.effect()), List.of(command)), trial.awaited());
+            return true;
+        }
+        Matcher quota = Pattern.compile("(?:exceeded|failed) quota: ([^,:]+).*").matcher(text);
+        if (quota.find()) {
+            found.add(new Finding("quota", "a ResourceQuota of the namespace default refuses new workloads: " + quota.group(),
+                    List.of(trial.effect()), List.of(seen.cures().kubectl("delete", "resourcequota", quota.group(1), "-n", "default"))), trial.awaited());
+            return true;
+        }
+        return false;
+    }
+
+    private void blame(Webhook webhook, String message, Trials.Trial trial) {
+        blamed.add(webhook.configuration());
+        // On real workers, the webhook's own Pods may be about to start.
+        boolean mayHeal = seen.survey().options().workers().enabled() && !message.endsWith("not found");
+        String why = webhook.silence(seen.survey()).orElse("refuses requests: " + message);
+        found.add(webhook.finding(why, trial.effect(), seen.cures()), trial.awaited() && !mayHeal);
+    }
+
+    /** Those that no trial has met. */
+    void deadWebhooks() {
+        for (Webhook webhook : webhooks) {
+            Optional<String> silence = webhook.silence(seen.survey());
+            if (silence.isPresent() && blamed.add(webhook.configuration())) {
+                found.add(webhook.finding(silence.get(), "the writes that it checks fail until its server runs, or it is deleted", seen.cures()));
+            }
+        }
+    }
+}

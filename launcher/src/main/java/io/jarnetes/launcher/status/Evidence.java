@@ -1,0 +1,69 @@
+package io.jarnetes.launcher.status;
+
+import io.jarnetes.launcher.ComponentStatus;
+import io.jarnetes.launcher.ComponentStatus.State;
+import io.jarnetes.launcher.cluster.ComponentHealth;
+import io.jarnetes.launcher.cluster.HealthCheck;
+import io.jarnetes.launcher.cluster.StatusTable;
+import io.jarnetes.launcher.cluster.Survey;
+import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.directory.FaultFile;
+import io.jarnetes.launcher.directory.StatusFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What all checks start from: the components' answers, and what {@code up} has recorded of those
+ * that have ended or were broken on purpose.
+ *
+ * @param faults in words, by the name of the member or node
+ */
+record Evidence(
+        Survey survey, StatusTable table, List<ComponentStatus> statuses, Map<String, String> faults, Cures cures) {
+
+    static Evidence gather(Path dir, Survey survey) {
+        List<ComponentHealth> rows = HealthCheck.rows(survey);
+        List<ComponentStatus> statuses = StatusFile.read(dir);
+        StatusTable table = new StatusTable(rows, statuses, Instant.now());
+        Map<String, String> faults = FaultFile.read(dir);
+        for (Map.Entry<String, String> fault : faults.entrySet()) {
+            table.fault(fault.getKey(), fault.getValue());
+        }
+        return new Evidence(survey, table, statuses, faults, new Cures(dir));
+    }
+
+    ComponentStatus status(String component) {
+        for (ComponentStatus status : statuses) {
+            if (status.name().equals(component)) {
+                return status;
+            }
+        }
+        return new ComponentStatus(component, State.RUNNING, 0, "", null);
+    }
+
+    boolean runs(String component) {
+        return status(component).state() == State.RUNNING;
+    }
+
+    String fault(String name) {
+        return faults.getOrDefault(name, "");
+    }
+
+    /** Also true for a component that the cluster doesn't have. */
+    boolean healthy(String name) {
+        for (ComponentHealth row : table.rows()) {
+            if (row.name().equals(name)) {
+                return row.healthy();
+            }
+        }
+        return true;
+    }
+
+    /** Whether {@code up} has been ready since it started. */
+    boolean wasReady() {
+        return Files.exists(DataDirectory.envFile(cures.dir()));
+    }
+}

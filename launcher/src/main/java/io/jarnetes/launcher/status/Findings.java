@@ -1,0 +1,67 @@
+package io.jarnetes.launcher.status;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Collects the findings of all checks, which run from the lowest layer up. */
+final class Findings {
+
+    private final List<Finding> all = new ArrayList<>();
+    private final Set<String> blocking = new HashSet<>();
+    private final Set<String> explained = new HashSet<>();
+
+    /** Adds one that doesn't keep the cluster from becoming ready, or that may pass by itself. */
+    void add(Finding finding) {
+        add(finding, false);
+    }
+
+    /**
+     * Findings with the same cause become one.
+     *
+     * @param blocks whether the cluster can't become ready until somebody repairs this
+     */
+    void add(Finding finding, boolean blocks) {
+        if (blocks) {
+            blocking.add(finding.cause());
+        }
+        for (int i = 0; i < all.size(); i++) {
+            if (all.get(i).cause().equals(finding.cause())) {
+                all.set(i, all.get(i).withEffects(finding.effects()));
+                return;
+            }
+        }
+        all.add(finding);
+    }
+
+    /** Notes that a finding covers what is wrong with this component. */
+    void explain(String component) {
+        explained.add(component);
+    }
+
+    boolean explains(String component) {
+        return explained.contains(component);
+    }
+
+    boolean isEmpty() {
+        return all.isEmpty();
+    }
+
+    boolean blocked() {
+        return !blocking.isEmpty();
+    }
+
+    boolean blocks(Finding finding) {
+        return blocking.contains(finding.cause());
+    }
+
+    /** Adds an effect to the first finding that blocks, or else to the first. */
+    void addEffect(String effect) {
+        add(all.stream().filter(this::blocks).findFirst().orElseGet(all::getFirst).withEffects(List.of(effect)));
+    }
+
+    List<Finding> all() {
+        return all;
+    }
+}

@@ -1,0 +1,113 @@
+package io.jarnetes.launcher.status;
+
+import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.Taint;
+import io.jarnetes.kubemodel.objects.Node;
+import io.jarnetes.launcher.cluster.HealthCheck;
+import io.jarnetes.launcher.cluster.Survey;
+import io.jarnetes.launcher.cluster.Switches;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Finds simulated nodes that are gone, and what keeps a new Pod from every node. */
+record NodeCheck(Evidence seen, Findings found) {
+
+    static final String UNSCHEDULED = "/api/v1/pods?limit=20&fieldSelector=spec.nodeName%3D";
+
+    private static final List<String> PENDING = List.of("new Pods stay Pending");
+
+    /**
+     * @param selector the node selector that admission gives a new Pod
+     */
+    void run(Map<String, String> selector) {
+        if (!seen.survey().get(Survey.NODES).ok()) {
+            return;
+        }
+        if (!seen.healthy(HealthCheck.NODES) && seen.runs(Switches.NODES) && seen.wasReady()) {
+            unready();
+        }
+        List<Node> closed = new ArrayList<>();
+        int open = 0;
+        boolean selected = false;
+        for (Node node : seen.survey().nodes().values()) {
+            if (node.ready() && !node.unschedulable() && taints(node).isEmpty()) {
+                open++;
+                selected |= node.labels().entrySet().containsAll(selector.entrySet());
+            } else if (node.ready() && !node.labels().containsKey("node-role.kubernetes.io/control-plane")) {
+                closed.add(node);
+            }
+        }
+        if (open == 0 && !closed.isEmpty()) {
+            closed(closed);
+        } else if (open > 0 && !selected) {
+            found.add(new Finding("node-selector", "admission gives new Pods the node selector %s, which no node has".formatted(selector), PENDING,
+                    List.of(seen.cures().kubectl("get", "mutatingwebhookconfigurations,mutatingadmissionpolicies"))));
+        } else if (open > 0) {
+            full(open);
+        }
+    }
+
+    private void unready() {
+        found.explain(Switches.NODES);
+        Set<String> listed = seen.survey().nodes().keySet();
+        List<String> causes =
+                HealthCheck.unreadyNodes(seen.survey()).stream()
+                        .filter(name -> !found.explains(name))
+                        .map(name -> "the Node " + name + (listed.contains(name) ? " isn't Ready" : " was deleted"))
+                        .toList();
+        if (!causes.isEmpty()) {
+            found.add(new Finding("node-unready", String.join("; ", causes),
+                    List.of("no Pod is scheduled there; like a kubelet, a simulated node registers when it starts"),
+                    List.of(seen.cures().jarnetes("member", "restart", Switches.NODES))));
+        }
+    }
+
+    /** Without those that the node controller sets and removes by itself. */
+    private static List<Taint> taints(Node node) {
+        List<Taint> taints = new ArrayList<>();
+        for (Taint taint : node.taints()) {
+            if (taint.hard() && !taint.key().matches("node\\.kubernetes\\.io/(not-ready|unreachable|unschedulable)")) {
+                taints.add(taint);
+            }
+        }
+        return taints;
+    }
+
+    private void closed(List<Node> nodes) {
+        List<String> causes = new ArrayList<>();
+        List<String> commands = new ArrayList<>();
+        for (Node node : nodes) {
+            if (node.unschedulable()) {
+                causes.add(node.name() + " is cordoned");
+                commands.add(seen.cures().kubectl("uncordon", node.name()));
+            }
+            for (Taint taint : taints(node)) {
+                String text = taint.key() + ":" + taint.effect();
+                causes.add(node.name() + " has the taint " + text);
+                commands.add(seen.cures().kubectl("taint", "node", node.name(), text + "-"));
+            }
+        }
+        found.add(new Finding("unschedulable", "no node takes new Pods: " + String.join(", ", causes), PENDING, commands));
+    }
+
+    /** The scheduler has already counted the Pods of each node. */
+    private void full(int open) {
+        for (ObjectNode tree : seen.survey().get(UNSCHEDULED).items()) {
+            KubeObject pod = KubeObject.of(tree);
+            String why = pod.condition("PodScheduled").message();
+            if (why.contains(" " + open + " Too many pods")) {
+                var owner = pod.controller();
+                String hash = "-" + pod.label("pod-template-hash");
+                String command =
+                        owner != null && owner.name().endsWith(hash)
+                                ? seen.cures().kubectl("scale", "deployment", owner.name().replace(hash, ""), "-n", pod.namespace(), "--replicas=1")
+                                : seen.cures().kubectl("get", "pods", "--all-namespaces");
+                found.add(new Finding("nodes-full", "every node has as many Pods as it can take", PENDING, List.of(command)));
+                return;
+            }
+        }
+    }
+}

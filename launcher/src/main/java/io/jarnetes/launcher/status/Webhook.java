@@ -1,0 +1,87 @@
+package io.jarnetes.launcher.status;
+
+import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.launcher.cluster.Survey;
+import io.jarnetes.launcher.network.Answer;
+import io.jarnetes.net.dial.SocketDialer;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import java.net.ConnectException;
+
+/**
+ * One admission webhook.
+ *
+ * @param kind of its configuration, as kubectl takes it
+ * @param owner the name of its configuration
+ */
+record Webhook(String kind, String owner, JsonNode tree) {
+
+    private static final Pattern ON_LOOPBACK = Pattern.compile("https://(localhost|127\\.0\\.0\\.1):(\\d+)(/.*)?");
+
+    String name() {
+        return Trees.text(tree, "name");
+    }
+
+    String configuration() {
+        return kind + "/" + owner;
+    }
+
+    Finding finding(String why, String effect, Cures cures) {
+        return new Finding(
+                "webhook",
+                "the webhook %s of %s %s".formatted(name(), configuration(), why),
+                List.of(effect),
+                List.of(cures.kubectl("delete", kind, owner)));
+    }
+
+    /** Why it can't answer; empty if it may, or if no request would fail because of that. */
+    Optional<String> silence(Survey survey) {
+        if (Trees.text(tree, "failurePolicy").equals("Ignore") || Trees.items(tree, "rules").isEmpty()) {
+            return Optional.empty();
+        }
+        JsonNode client = tree.path("clientConfig");
+        return (client.has("service") ? ofService(survey, client.path("service")) : ofUrl(survey, Trees.text(client, "url")))
+                .map(why -> "can't answer: " + why);
+    }
+
+    private static Optional<String> ofService(Survey survey, JsonNode reference) {
+        String namespace = Trees.text(reference, "namespace");
+        String name = Trees.text(reference, "name");
+        String subject = "the Service " + namespace + "/" + name;
+        // The reference isn't validated, so it may not even fit into a path.
+        if (!(namespace + name).matches("[a-z0-9-]+")) {
+            return Optional.of(subject + " doesn't exist");
+        }
+        Answer service = survey.get("/api/v1/namespaces/%s/services/%s".formatted(namespace, name));
+        if (service.code() == 404) {
+            return Optional.of(subject + " doesn't exist");
+        }
+        Answer slices =
+                survey.get("/apis/discovery.k8s.io/v1/namespaces/%s/endpointslices?labelSelector=kubernetes.io%%2Fservice-name%%3D%s".formatted(namespace, name));
+        boolean served =
+                slices.items().stream()
+                        .flatMap(slice -> Trees.items(slice, "endpoints").stream())
+                        .anyMatch(endpoint -> endpoint.path("conditions").path("ready").asBoolean(true));
+        return served || !slices.ok() || Trees.text(service.json(), "spec", "type").equals("ExternalName")
+                ? Optional.empty()
+                : Optional.of(subject + " has no ready endpoints");
+    }
+
+    /** Only on the cluster's own loopback do we reach for certain what the API server reaches. */
+    private static Optional<String> ofUrl(Survey survey, String url) {
+        Matcher parts = ON_LOOPBACK.matcher(url);
+        if (survey.elsewhere() || !parts.matches()) {
+            return Optional.empty();
+        }
+        try {
+            SocketDialer.tcp(parts.group(1), Integer.parseInt(parts.group(2)), survey.limit()).close();
+            return Optional.empty();
+        } catch (IOException | IllegalArgumentException e) {
+            return Optional.of("nothing listens at " + url);
+        }
+    }
+}

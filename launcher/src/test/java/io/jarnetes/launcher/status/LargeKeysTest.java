@@ -1,0 +1,29 @@
+package io.jarnetes.launcher.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LargeKeysTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "big%s, 100, '[[big0, big:]]'",
+        "big%s, 10, []",
+        "/load/a/%s, 100, '[[/load/, --prefix]]'",
+        "/%s, 100, '[[/0, /:]]'",
+        "/registry/configmaps/a/c%s, 100, '[[/registry/configmaps/a/c0, /registry/configmaps/a/c:]]'",
+        "/registry/configmaps/kube-system/c%s, 100, []",
+        "/registry/pods/a/p%s, 100, []",
+        "--from-key%s, 100, []"
+    })
+    void onlyWhatMustGoAndCanBeSparedIsDeleted(String format, int bytes, String ranges) {
+        LargeKeys keys = new LargeKeys();
+        keys.add("/registry/configmaps/a/config", 30);
+        for (int i = 0; i < 12; i++) {
+            keys.add(format.formatted(i), bytes);
+        }
+        assertThat(keys.toDelete(1000, 5)).hasToString(ranges);
+    }
+}
