@@ -1,0 +1,45 @@
+package io.jarnetes.tests.kubernetes.repair;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** One entry of {@code damage.txt}, whose head explains the fields. */
+record Damage(String name, Map<String, String> fields, List<String> commands) {
+
+    static final String NOTHING = "nothing";
+
+    static List<Damage> all() throws IOException {
+        List<Damage> all = new ArrayList<>();
+        String text = Files.readString(Path.of("src/test/testdata/damage.txt"));
+        for (String line : text.replaceAll("\\R +", " ").lines().toList()) {
+            if (line.startsWith("== ")) {
+                all.add(new Damage(line.substring(3), new HashMap<>(), new ArrayList<>()));
+            } else if (line.startsWith("$ ")) {
+                all.getLast().commands().add(line.substring(2));
+            } else if (line.matches("(up|finds|restarted|loses|says): .*")) {
+                String[] parts = line.split(": ", 2);
+                all.getLast().fields().put(parts[0], parts[1]);
+            } else if (!line.isEmpty() && !line.startsWith("#")) {
+                throw new IllegalArgumentException("damage.txt has the unknown line " + line);
+            }
+        }
+        return all;
+    }
+
+    String field(String key) {
+        return fields.getOrDefault(key, "");
+    }
+
+    List<String> flags() {
+        return field("up").isEmpty() ? List.of() : List.of(field("up").split(" ", -1));
+    }
+
+    String finding(boolean restarted) {
+        return field(restarted && fields.containsKey("restarted") ? "restarted" : "finds");
+    }
+}

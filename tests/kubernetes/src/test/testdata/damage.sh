@@ -1,0 +1,50 @@
+# shellcheck shell=bash
+# Functions for the commands in damage.txt.
+
+# object API_VERSION KIND NAME FIELDS
+object() {
+  printf -- '---\n{apiVersion: %s, kind: %s, metadata: {name: %s}, %s}' "$@" |
+    kubectl create --validate=false -f -
+}
+
+rules() {
+  echo "[{apiGroups: ['*'], apiVersions: ['*'], operations: [CREATE, UPDATE], resources: ['$1']}]"
+}
+
+# webhook Validating|Mutating RESOURCE CLIENT_CONFIG [FAILURE_POLICY]
+webhook() {
+  object admissionregistration.k8s.io/v1 "$1WebhookConfiguration" gate "webhooks: [{
+    name: gate.example.com, admissionReviewVersions: [v1], sideEffects: None,
+    rules: $(rules "$2"), clientConfig: {$3}, failurePolicy: ${4:-Fail}}]"
+}
+
+# deny RESOURCE
+deny() {
+  object admissionregistration.k8s.io/v1 ValidatingAdmissionPolicy freeze "spec: {
+    matchConstraints: {resourceRules: $(rules "$1")}, validations: [{expression: 'false'}]}" &&
+    object admissionregistration.k8s.io/v1 ValidatingAdmissionPolicyBinding freeze \
+      'spec: {policyName: freeze, validationActions: [Deny]}'
+}
+
+# fill FORMAT: writes until etcd is full; the keys are FORMAT with a number for %s
+fill() {
+  for i in {1..200}; do
+    head -c 200000 /dev/zero | tr '\0' x | etcdctl put "${1/\%s/$i}" 2>&1 | grep -q 'space exceeded' && return
+  done
+}
+
+member_id() {
+  etcdctl member list | grep ", $1," | cut -d, -f1
+}
+
+# Raises the alarm as etcd's own check of the members' hashes does.
+corrupt() {
+  curl -fsS --noproxy '*' --cacert "$ETCDCTL_CACERT" --cert "$ETCDCTL_CERT" --key "$ETCDCTL_KEY" \
+    "${ETCDCTL_ENDPOINTS%%,*}/v3/maintenance/alarm" \
+    -d "$(printf '{"action": "ACTIVATE", "alarm": "CORRUPT", "memberID": "%u"}' "0x$(member_id "$1")")"
+}
+
+# Overwrites the beginning of a file.
+spoil() {
+  head -c 40000 /dev/zero | tr '\0' x | dd of="$1" conv=notrunc status=none
+}
