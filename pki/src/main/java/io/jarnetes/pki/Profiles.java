@@ -128,6 +128,11 @@ public final class Profiles {
                 List.of());
     }
 
+    /** The administrator of an etcd whose authentication is enabled. It is made only on request. */
+    public static Profile etcdRoot() {
+        return new Profile("etcd/root", ETCD, "root", List.of(), false, Set.of(CLIENT), List.of());
+    }
+
     public static Profile apiserverEtcdClient() {
         return new Profile(
                 "apiserver-etcd-client",

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.cli;
 
+import java.io.IOException;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.output.Columns;
@@ -28,7 +29,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** {@code jarnetes pki init|inspect|renew|repair}. */
+/** {@code jarnetes pki init|inspect|renew|repair|etcd-root}. */
 public final class PkiCommand extends OwnCommand {
 
     private static final String USAGE =
@@ -38,6 +39,7 @@ public final class PkiCommand extends OwnCommand {
               jarnetes pki inspect DIR
               jarnetes pki renew DIR [--san NAME,...] [--days N] [--new-keys]
               jarnetes pki repair [--data-dir DIR] [--delete-unreadable]
+              jarnetes pki etcd-root [--data-dir DIR]
             """;
 
     /**
@@ -80,7 +82,7 @@ public final class PkiCommand extends OwnCommand {
     private final Flag<Boolean> newKeys = flags.bool("new-keys", false, "Create new keys, too.");
     private final Flag<String> dataDir =
             flags.dataDir(
-                    "The directory given to `up`, whose damaged files are replaced and kept aside.");
+                    "The directory given to `up`.");
     private final Flag<Boolean> deleteUnreadable =
             flags.bool(
                     "delete-unreadable",
@@ -97,7 +99,7 @@ public final class PkiCommand extends OwnCommand {
                     "renew",
                     List.of(san, days, algorithm, nodes, server, newKeys),
                     "repair",
-                    List.of(dataDir, deleteUnreadable));
+                    List.of(dataDir, deleteUnreadable), "etcd-root", List.of(dataDir));
 
     public PkiCommand() {
         super("pki", USAGE);
@@ -105,7 +107,7 @@ public final class PkiCommand extends OwnCommand {
 
     @Override
     public List<String> words() {
-        return List.of("init", "inspect", "renew", "repair");
+        return List.of("init", "inspect", "renew", "repair", "etcd-root");
     }
 
     @Override
@@ -124,10 +126,10 @@ public final class PkiCommand extends OwnCommand {
     }
 
     @Override
-    protected int run(Invocation invocation, List<String> words) {
+    protected int run(Invocation invocation, List<String> words) throws IOException {
         if (words.isEmpty()) {
             throw new UserException(
-                    "`pki` needs one of init, inspect, renew and repair; `jarnetes pki --help` explains"
+                    "`pki` needs one of init, inspect, renew, repair and etcd-root; `jarnetes pki --help` explains"
                             + " them");
         }
         String command = words.getFirst();
@@ -137,13 +139,14 @@ public final class PkiCommand extends OwnCommand {
                     "unknown command \"%s\"%s"
                             .formatted(
                                     command,
-                                    close.isEmpty() ? ": init, inspect, renew or repair" : close));
+                                    close.isEmpty() ? ": init, inspect, renew, repair or etcd-root" : close));
         }
         check(command, words);
         switch (command) {
             case "init" -> init(invocation);
             case "inspect" -> inspect(invocation, Path.of(words.get(1)));
             case "repair" -> repair(invocation);
+case "etcd-root" -> etcdRoot(invocation);
             default -> renew(invocation, Path.of(words.get(1)));
         }
         return 0;
@@ -151,7 +154,7 @@ public final class PkiCommand extends OwnCommand {
 
     /** Refuses a wrong number of words, and flags of the other subcommands. */
     private void check(String command, List<String> words) {
-        boolean onlyFlags = command.equals("init") || command.equals("repair");
+        boolean onlyFlags = !command.equals("inspect") && !command.equals("renew");
         if (onlyFlags && words.size() > 1) {
             throw new UserException(
                     "`pki " + command + "` takes flags only, not \"" + words.get(1) + "\"");
@@ -217,6 +220,20 @@ public final class PkiCommand extends OwnCommand {
         CommandName name = CommandName.of(invocation.env());
         new KeyRepair(OwnFlags.directory(dataDir), line -> invocation.out().println(name.in(line)))
                 .run(deleteUnreadable.get());
+    }
+
+    /** etcd takes a certificate's common name for the user, so this needs no password. */
+    private void etcdRoot(Invocation invocation) throws IOException {
+        PkiDirectory pki = pki(OwnFlags.directory(dataDir).resolve("pki"));
+        if (!Files.exists(pki.key("etcd/ca"))) {
+            throw new UserException(pki.key("etcd/ca") + " is missing; --data-dir must name the directory of `up`");
+        }
+        Profile root = Profiles.etcdRoot();
+        // An earlier one may have expired, or be from another CA.
+        Files.deleteIfExists(pki.certificate(root.name()));
+        Files.deleteIfExists(pki.key(root.name()));
+        pki.issue(options(), List.of(root));
+        invocation.out().println("a certificate for etcd's user root is in " + pki.certificate(root.name()));
     }
 
     private void inspect(Invocation invocation, Path dir) {
