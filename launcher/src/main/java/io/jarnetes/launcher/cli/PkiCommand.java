@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.cli;
 
-import java.io.IOException;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.output.Columns;
@@ -16,6 +15,7 @@ import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.pki.PkiOptions;
 import io.jarnetes.pki.Profile;
 import io.jarnetes.pki.Profiles;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -80,9 +80,7 @@ public final class PkiCommand extends OwnCommand {
                     "The API server's URL in all kubeconfigs; without it, new ones get https://127.0.0.1:6443 for"
                             + " the administrator and https://kube-apiserver:6443 for the others.");
     private final Flag<Boolean> newKeys = flags.bool("new-keys", false, "Create new keys, too.");
-    private final Flag<String> dataDir =
-            flags.dataDir(
-                    "The directory given to `up`.");
+    private final Flag<String> dataDir = flags.dataDir("The directory given to `up`.");
     private final Flag<Boolean> deleteUnreadable =
             flags.bool(
                     "delete-unreadable",
@@ -99,7 +97,9 @@ public final class PkiCommand extends OwnCommand {
                     "renew",
                     List.of(san, days, algorithm, nodes, server, newKeys),
                     "repair",
-                    List.of(dataDir, deleteUnreadable), "etcd-root", List.of(dataDir));
+                    List.of(dataDir, deleteUnreadable),
+                    "etcd-root",
+                    List.of(dataDir));
 
     public PkiCommand() {
         super("pki", USAGE);
@@ -139,14 +139,16 @@ public final class PkiCommand extends OwnCommand {
                     "unknown command \"%s\"%s"
                             .formatted(
                                     command,
-                                    close.isEmpty() ? ": init, inspect, renew, repair or etcd-root" : close));
+                                    close.isEmpty()
+                                            ? ": init, inspect, renew, repair or etcd-root"
+                                            : close));
         }
         check(command, words);
         switch (command) {
             case "init" -> init(invocation);
             case "inspect" -> inspect(invocation, Path.of(words.get(1)));
             case "repair" -> repair(invocation);
-case "etcd-root" -> etcdRoot(invocation);
+            case "etcd-root" -> etcdRoot(invocation);
             default -> renew(invocation, Path.of(words.get(1)));
         }
         return 0;
@@ -226,14 +228,18 @@ case "etcd-root" -> etcdRoot(invocation);
     private void etcdRoot(Invocation invocation) throws IOException {
         PkiDirectory pki = pki(OwnFlags.directory(dataDir).resolve("pki"));
         if (!Files.exists(pki.key("etcd/ca"))) {
-            throw new UserException(pki.key("etcd/ca") + " is missing; --data-dir must name the directory of `up`");
+            throw new UserException(
+                    pki.key("etcd/ca") + " is missing; --data-dir must name the directory of `up`");
         }
         Profile root = Profiles.etcdRoot();
         // An earlier one may have expired, or be from another CA.
         Files.deleteIfExists(pki.certificate(root.name()));
         Files.deleteIfExists(pki.key(root.name()));
         pki.issue(options(), List.of(root));
-        invocation.out().println("a certificate for etcd's user root is in " + pki.certificate(root.name()));
+        invocation
+                .out()
+                .println(
+                        "a certificate for etcd's user root is in " + pki.certificate(root.name()));
     }
 
     private void inspect(Invocation invocation, Path dir) {

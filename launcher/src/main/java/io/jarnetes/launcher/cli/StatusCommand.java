@@ -1,26 +1,18 @@
 package io.jarnetes.launcher.cli;
 
-import io.jarnetes.kubemodel.Json;
-import io.jarnetes.launcher.status.Diagnosis;
-import io.jarnetes.launcher.status.Finding;
-import tools.jackson.databind.node.ObjectNode;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.output.Terminal;
-import io.jarnetes.launcher.cluster.ComponentHealth;
-import io.jarnetes.launcher.cluster.HealthCheck;
-import io.jarnetes.launcher.cluster.StatusTable;
+import io.jarnetes.kubemodel.Json;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
-import io.jarnetes.launcher.directory.FaultFile;
-import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.launcher.directory.StatusFile;
-import io.jarnetes.launcher.snapshot.OneCluster;
+import io.jarnetes.launcher.status.Diagnosis;
+import io.jarnetes.launcher.status.Finding;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code jarnetes status}: prints the {@link Diagnosis} of the cluster on a data directory. */
 public final class StatusCommand extends OwnCommand {

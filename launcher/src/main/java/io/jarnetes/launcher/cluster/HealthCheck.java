@@ -94,7 +94,12 @@ public final class HealthCheck {
                             default -> "not ready";
                         };
         return new ComponentHealth(
-                "kube-apiserver", ready, health, NONE, version(survey), survey.lines().apiserverUrl());
+                "kube-apiserver",
+                ready,
+                health,
+                NONE,
+                version(survey),
+                survey.lines().apiserverUrl());
     }
 
     /** The health of a component that works only while it renews its lease. */
@@ -102,7 +107,10 @@ public final class HealthCheck {
         UpOptions options = survey.options();
         String path = LeaderLease.path(name);
         survey.prefetch(List.of(path));
-        int port = name.equals("kube-scheduler") ? options.schedulerPort() : options.controllerManagerPort();
+        int port =
+                name.equals("kube-scheduler")
+                        ? options.schedulerPort()
+                        : options.controllerManagerPort();
         // In another container, only its lease can tell.
         boolean elsewhere = survey.elsewhere();
         String url = elsewhere ? NONE : "https://127.0.0.1:" + port;
@@ -134,7 +142,9 @@ public final class HealthCheck {
         Instant now = Instant.now();
         // Java tests move the time of their control plane forward.
         Instant to = survey.options().temporary() ? Instant.MAX : now.plusSeconds(seconds);
-        for (int i = 0; !watched.renewed(LeaderLease.of(answer), now.minusSeconds(seconds), to); i++) {
+        for (int i = 0;
+                !watched.renewed(LeaderLease.of(answer), now.minusSeconds(seconds), to);
+                i++) {
             if (i == LEASE_LOOKS || !answer.ok()) {
                 return false;
             }
@@ -151,7 +161,12 @@ public final class HealthCheck {
         int all = survey.options().nodes();
         int ready = all - unreadyNodes(survey).size();
         return new ComponentHealth(
-                NODES, ready == all, "%d of %d ready".formatted(ready, all), NONE, ready > 0 ? version(survey) : NONE, NONE);
+                NODES,
+                ready == all,
+                "%d of %d ready".formatted(ready, all),
+                NONE,
+                ready > 0 ? version(survey) : NONE,
+                NONE);
     }
 
     /** The simulated nodes whose Node is missing or isn't Ready. */
@@ -174,7 +189,8 @@ public final class HealthCheck {
     private static ComponentHealth worker(Survey survey, Worker worker) {
         Answer node = survey.get(Survey.NODES + "/" + worker.name());
         boolean ready =
-                NodeStatus.ready(node.json()) && NodeStatus.kubeletAnswers(survey.api().orElseThrow(), worker.name());
+                NodeStatus.ready(node.json())
+                        && NodeStatus.kubeletAnswers(survey.api().orElseThrow(), worker.name());
         String health = ready ? OK : node.code() == 404 ? "not joined" : "not ready";
         String version = node.json().at("/status/nodeInfo/kubeletVersion").asString(NONE);
         return new ComponentHealth(worker.name(), ready, health, NONE, version, worker.host());

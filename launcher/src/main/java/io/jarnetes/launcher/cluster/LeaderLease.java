@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaderLease {
 
-    public static final List<String> COMPONENTS = List.of("kube-controller-manager", "kube-scheduler");
+    public static final List<String> COMPONENTS =
+            List.of("kube-controller-manager", "kube-scheduler");
     public static final String PATH = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases";
 
     private final String identity;

@@ -15,7 +15,11 @@ import org.jspecify.annotations.Nullable;
  * @param list of Cluster.MemberList, which needs no quorum, but which learners refuse
  */
 public record MemberAnswers(
-        CommandLines.Member member, ComponentHealth row, @Nullable ApiProbe probe, Answer status, Answer list) {
+        CommandLines.Member member,
+        ComponentHealth row,
+        @Nullable ApiProbe probe,
+        Answer status,
+        Answer list) {
 
     /**
      * @param probe null if our own certificates can't be used
@@ -24,7 +28,8 @@ public record MemberAnswers(
         Answer version = probe == null ? Answer.none("") : probe.ask("/version");
         if (probe == null || !version.ok()) {
             String health = probe == null ? HealthCheck.UNKNOWN : probe.noAnswer();
-            ComponentHealth row = new ComponentHealth(member.name(), false, health, "-", "-", member.clientUrl());
+            ComponentHealth row =
+                    new ComponentHealth(member.name(), false, health, "-", "-", member.clientUrl());
             return new MemberAnswers(member, row, null, version, version);
         }
         Answer health = probe.ask("/health");
@@ -54,7 +59,8 @@ public record MemberAnswers(
         if (reason.startsWith("ALARM ")) {
             return reason.replace("ALARM", "alarm");
         }
-        boolean leaderless = reason.equals("RAFT NO LEADER") || (status.ok() && !status.json().has("leader"));
+        boolean leaderless =
+                reason.equals("RAFT NO LEADER") || (status.ok() && !status.json().has("leader"));
         return leaderless ? "no leader" : "reads fail";
     }
 

@@ -2,7 +2,6 @@ package io.jarnetes.launcher.cluster;
 
 import io.jarnetes.launcher.network.ApiProbe;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Reads the Ready condition of a Node. */
 final class NodeStatus {

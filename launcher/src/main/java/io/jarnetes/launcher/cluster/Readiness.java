@@ -1,16 +1,14 @@
 package io.jarnetes.launcher.cluster;
 
-import java.time.Instant;
 import io.jarnetes.kubeclient.StoppedException;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.launcher.workers.Worker;
+import java.time.Instant;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.LockSupport;
@@ -19,8 +17,8 @@ import java.util.stream.IntStream;
 
 /**
  * Decides whether a control plane is ready: etcd has a leader, /readyz is ok, {@code default} has
- * its ServiceAccount, controller-manager and scheduler have renewed their leases, and every node that it
- * starts is Ready. Components that don't run are left out.
+ * its ServiceAccount, controller-manager and scheduler have renewed their leases, and every node
+ * that it starts is Ready. Components that don't run are left out.
  */
 public final class Readiness {
 
@@ -57,7 +55,7 @@ public final class Readiness {
         for (String name : LeaderLease.COMPONENTS) {
             if (options.components().holdsLease(name)) {
                 LeaderLease lease = new LeaderLease(identity);
-open.put(name, new Check("holds its lease", () -> leads(name, lease)));
+                open.put(name, new Check("holds its lease", () -> leads(name, lease)));
             }
         }
         IntStream.range(0, options.nodes())

@@ -34,8 +34,11 @@ public final class StatusTable {
         for (ComponentStatus status : statuses) {
             // Nobody asks a member that has left etcd's cluster.
             if (status.state() == ComponentStatus.State.REMOVED && !has(status.name())) {
-                int members = (int) rows.stream().filter(row -> row.name().startsWith("etcd-")).count();
-                rows.add(members, new ComponentHealth(status.name(), true, "removed", "-", "-", "-"));
+                int members =
+                        (int) rows.stream().filter(row -> row.name().startsWith("etcd-")).count();
+                rows.add(
+                        members,
+                        new ComponentHealth(status.name(), true, "removed", "-", "-", "-"));
             }
         }
     }

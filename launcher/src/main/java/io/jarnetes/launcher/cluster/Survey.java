@@ -65,7 +65,8 @@ public final class Survey implements AutoCloseable {
             ApiProbe probe =
                     member == null
                             ? ApiProbe.administrator(lines.apiserverUrl(), pki, limit)
-                            : ApiProbe.member(member.clientUrl(), options.insecureEtcd() ? null : pki, limit);
+                            : ApiProbe.member(
+                                    member.clientUrl(), options.insecureEtcd() ? null : pki, limit);
             probes.add(probe);
             return probe;
         } catch (UserException | TlsException | IllegalStateException e) {

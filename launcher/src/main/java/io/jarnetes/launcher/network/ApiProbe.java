@@ -1,13 +1,10 @@
 package io.jarnetes.launcher.network;
 
-import io.jarnetes.kubemodel.KubeObject;
-import io.jarnetes.kubemodel.Trees;
-import java.util.ArrayList;
-import java.util.List;
-import tools.jackson.databind.node.ObjectNode;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
+import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.pki.PkiDirectory;
@@ -15,11 +12,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Queries a component over HTTP, to see whether it is ready. */
 public final class ApiProbe implements AutoCloseable {
@@ -130,7 +130,8 @@ public final class ApiProbe implements AutoCloseable {
 
     private static Answer send(ApiClient client, String method, String path, ObjectNode body) {
         try {
-            KubeObject answer = method.equals("PUT") ? client.update(path, body) : client.create(path, body);
+            KubeObject answer =
+                    method.equals("PUT") ? client.update(path, body) : client.create(path, body);
             return new Answer(200, "", answer.tree());
         } catch (ApiException e) {
             return failure(e);
@@ -150,11 +151,21 @@ public final class ApiProbe implements AutoCloseable {
         if (user.startsWith("system:node:")) {
             headers.add(Map.entry("impersonate-group", "system:nodes"));
         }
-        return send(client.withTimeout(time).withHeaders(headers), method, path + "?dryRun=All", body);
+        return send(
+                client.withTimeout(time).withHeaders(headers), method, path + "?dryRun=All", body);
     }
 
     private static Answer failure(ApiException e) {
-        return new Answer(e.code(), String.valueOf(e.getMessage()), e.status() instanceof ObjectNode status ? status : Trees.object());
+        return new Answer(
+                e.code(),
+                String.valueOf(e.getMessage()),
+                e.status() instanceof ObjectNode status ? status : Trees.object());
+    }
+
+    /** The answer to a successful POST; empty if it fails. */
+    public Optional<JsonNode> post(String path, Map<String, Object> body) {
+        Answer answer = send("POST", path, JsonMapper.shared().valueToTree(body));
+        return answer.ok() ? Optional.of(answer.json()) : Optional.empty();
     }
 
     public boolean isReady() {

@@ -22,7 +22,11 @@ final class AdmissionCheck {
     private static final String VALIDATING = GROUP + "validatingwebhookconfigurations";
 
     static final List<String> PATHS =
-            List.of(MUTATING, VALIDATING, GROUP + "mutatingadmissionpolicybindings", GROUP + "validatingadmissionpolicybindings");
+            List.of(
+                    MUTATING,
+                    VALIDATING,
+                    GROUP + "mutatingadmissionpolicybindings",
+                    GROUP + "validatingadmissionpolicybindings");
 
     private final Evidence seen;
     private final Findings found;
@@ -68,10 +72,17 @@ final class AdmissionCheck {
                 podSelector = Trees.map(trial.answer().join().json(), "spec", "nodeSelector");
             }
         }
-        if (!unexplained.isEmpty() && found.isEmpty() && seen.table().healthy() && seen.wasReady()) {
+        if (!unexplained.isEmpty()
+                && found.isEmpty()
+                && seen.table().healthy()
+                && seen.wasReady()) {
             Trials.Trial first = unexplained.getFirst();
-            found.add(new Finding("write-refused", "the API server refuses a write: " + first.answer().join().text(),
-                    List.of(first.effect()), List.of(seen.cures().logs("kube-apiserver"))));
+            found.add(
+                    new Finding(
+                            "write-refused",
+                            "the API server refuses a write: " + first.answer().join().text(),
+                            List.of(first.effect()),
+                            List.of(seen.cures().logs("kube-apiserver"))));
         }
     }
 
@@ -92,27 +103,57 @@ final class AdmissionCheck {
     /** Returns false if the refusal doesn't say who has made it. */
     private boolean blame(Trials.Trial trial) {
         String text = trial.answer().join().text();
-        Matcher webhook = Pattern.compile("(failed calling|admission) webhook \"(.*?)\".*").matcher(text);
+        Matcher webhook =
+                Pattern.compile("(failed calling|admission) webhook \"(.*?)\".*").matcher(text);
         if (webhook.find()) {
             // Names are unique only within a configuration.
-            List<Webhook> named = webhooks.stream().filter(each -> each.name().equals(webhook.group(2))).toList();
-            List<Webhook> dead = named.stream().filter(each -> each.silence(seen.survey()).isPresent()).toList();
+            List<Webhook> named =
+                    webhooks.stream().filter(each -> each.name().equals(webhook.group(2))).toList();
+            List<Webhook> dead =
+                    named.stream().filter(each -> each.silence(seen.survey()).isPresent()).toList();
             (dead.isEmpty() ? named : dead).forEach(each -> blame(each, webhook.group(), trial));
             return !named.isEmpty();
         }
         Matcher policy =
-                Pattern.compile("(ValidatingAdmissionPolicy|policy) ['\"](.*?)['\"](?: with binding '(.*?)')? denied request.*").matcher(text);
+                Pattern.compile(
+                                "(ValidatingAdmissionPolicy|policy) ['\"](.*?)['\"](?: with binding '(.*?)')? denied request.*")
+                        .matcher(text);
         if (policy.find()) {
-            String kind = policy.group(1).equals("policy") ? "mutatingadmissionpolicy" : "validatingadmissionpolicy";
+            String kind =
+                    policy.group(1).equals("policy")
+                            ? "mutatingadmissionpolicy"
+                            : "validatingadmissionpolicy";
             String binding = policy.group(3);
-            String command = binding == null ? seen.cures().kubectl("delete", kind, policy.group(2)) : seen.cures().kubectl("delete", kind + "binding", binding);
-            found.add(new Finding("admission-policy", policy.group(), List.of(trial.effect()), List.of(command)), trial.awaited());
+            String command =
+                    binding == null
+                            ? seen.cures().kubectl("delete", kind, policy.group(2))
+                            : seen.cures().kubectl("delete", kind + "binding", binding);
+            found.add(
+                    new Finding(
+                            "admission-policy",
+                            policy.group(),
+                            List.of(trial.effect()),
+                            List.of(command)),
+                    trial.awaited());
             return true;
         }
         Matcher quota = Pattern.compile("(?:exceeded|failed) quota: ([^,:]+).*").matcher(text);
         if (quota.find()) {
-            found.add(new Finding("quota", "a ResourceQuota of the namespace default refuses new workloads: " + quota.group(),
-                    List.of(trial.effect()), List.of(seen.cures().kubectl("delete", "resourcequota", quota.group(1), "-n", "default"))), trial.awaited());
+            found.add(
+                    new Finding(
+                            "quota",
+                            "a ResourceQuota of the namespace default refuses new workloads: "
+                                    + quota.group(),
+                            List.of(trial.effect()),
+                            List.of(
+                                    seen.cures()
+                                            .kubectl(
+                                                    "delete",
+                                                    "resourcequota",
+                                                    quota.group(1),
+                                                    "-n",
+                                                    "default"))),
+                    trial.awaited());
             return true;
         }
         return false;
@@ -121,7 +162,8 @@ final class AdmissionCheck {
     private void blame(Webhook webhook, String message, Trials.Trial trial) {
         blamed.add(webhook.configuration());
         // On real workers, the webhook's own Pods may be about to start.
-        boolean mayHeal = seen.survey().options().workers().enabled() && !message.endsWith("not found");
+        boolean mayHeal =
+                seen.survey().options().workers().enabled() && !message.endsWith("not found");
         String why = webhook.silence(seen.survey()).orElse("refuses requests: " + message);
         found.add(webhook.finding(why, trial.effect(), seen.cures()), trial.awaited() && !mayHeal);
     }
@@ -131,7 +173,11 @@ final class AdmissionCheck {
         for (Webhook webhook : webhooks) {
             Optional<String> silence = webhook.silence(seen.survey());
             if (silence.isPresent() && blamed.add(webhook.configuration())) {
-                found.add(webhook.finding(silence.get(), "the writes that it checks fail until its server runs, or it is deleted", seen.cures()));
+                found.add(
+                        webhook.finding(
+                                silence.get(),
+                                "the writes that it checks fail until its server runs, or it is deleted",
+                                seen.cures()));
             }
         }
     }

@@ -22,7 +22,8 @@ record ComponentCheck(Evidence seen, Findings found) {
         }
         for (String name : seen.faults().keySet()) {
             if (!name.startsWith("etcd-") && !found.explains(Switches.NODES)) {
-                onPurpose(name, "Pods on it don't start, and are evicted after some minutes", false);
+                onPurpose(
+                        name, "Pods on it don't start, and are evicted after some minutes", false);
             }
         }
     }
@@ -31,7 +32,8 @@ record ComponentCheck(Evidence seen, Findings found) {
     void crashed() {
         for (ComponentStatus status : seen.statuses()) {
             // With these words, a component ends because of another one.
-            boolean victim = status.lastReason().matches("(?is).*(leaderelection lost|does not answer).*");
+            boolean victim =
+                    status.lastReason().matches("(?is).*(leaderelection lost|does not answer).*");
             if (!status.name().startsWith("etcd-") && !victim) {
                 crashed(status.name(), effect(status.name()), true);
             }
@@ -53,7 +55,9 @@ record ComponentCheck(Evidence seen, Findings found) {
                         "component-failed",
                         name + " has ended: " + status.lastReason(),
                         List.of(effect),
-                        List.of(seen.cures().logs(name), seen.cures().jarnetes("member", "start", name))),
+                        List.of(
+                                seen.cures().logs(name),
+                                seen.cures().jarnetes("member", "start", name))),
                 needed && (failed || status.restarts() >= RESTARTS_OF_A_LOOP));
     }
 

@@ -1,9 +1,9 @@
 package io.jarnetes.launcher.status;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.ShellSyntax;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,8 @@ public record Cures(Path dir) {
     /** An exercise may have switched the kubeconfig to another user, or another cluster. */
     private String context() {
         try {
-            if (Files.readAllLines(dir.resolve("pki/admin.kubeconfig")).contains("current-context: jarnetes")) {
+            if (Files.readAllLines(dir.resolve("pki/admin.kubeconfig"))
+                    .contains("current-context: jarnetes")) {
                 return "";
             }
         } catch (IOException e) {
@@ -50,7 +51,9 @@ public record Cures(Path dir) {
 
     /** First points kubectl and etcdctl at this cluster, so that no other one is "repaired". */
     Finding connected(Finding finding) {
-        if (finding.commands().stream().noneMatch(line -> line.startsWith("kubectl ") || line.startsWith("jarnetes etcdctl "))) {
+        if (finding.commands().stream()
+                .noneMatch(line ->
+                        line.startsWith("kubectl ") || line.startsWith("jarnetes etcdctl "))) {
             return finding;
         }
         List<String> commands = new ArrayList<>(finding.commands());

@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * What is wrong with a running cluster at one moment. The layers are checked from the bottom up:
- * certificates, etcd, the API server, and its clients. What fails above a broken layer is an effect,
- * and not a finding of its own.
+ * certificates, etcd, the API server, and its clients. What fails above a broken layer is an
+ * effect, and not a finding of its own.
  */
 public final class Diagnosis {
 
@@ -32,10 +32,15 @@ public final class Diagnosis {
     }
 
     private static Diagnosis of(Path dir, boolean membersData) {
-        CompletableFuture<List<Finding>> files = Survey.aside(() -> CertificateCheck.findings(dir, false));
+        CompletableFuture<List<Finding>> files =
+                Survey.aside(() -> CertificateCheck.findings(dir, false));
         try (Survey survey = new Survey(dir, Remembered.read(dir))) {
             Diagnosis diagnosis = new Diagnosis(Evidence.gather(dir, survey));
-            diagnosis.check(diagnosis.table().healthy() ? files.join() : CertificateCheck.findings(dir, true), membersData);
+            diagnosis.check(
+                    diagnosis.table().healthy()
+                            ? files.join()
+                            : CertificateCheck.findings(dir, true),
+                    membersData);
             return diagnosis;
         }
     }
@@ -70,7 +75,9 @@ public final class Diagnosis {
         }
         boolean serves = answers && etcdWorks && !found.blocked();
         ObjectCheck objects = new ObjectCheck(seen, found);
-        for (Finding finding : EncryptionCheck.findings(seen.cures().dir(), serves && objects.cannotDecrypt(), table().healthy())) {
+        for (Finding finding :
+                EncryptionCheck.findings(
+                        seen.cures().dir(), serves && objects.cannotDecrypt(), table().healthy())) {
             found.add(finding, true);
             found.explain("kube-apiserver");
         }
@@ -109,13 +116,21 @@ public final class Diagnosis {
             found.add(
                     new Finding(
                             seen.wasReady() ? "component-unhealthy" : "starting",
-                            (seen.wasReady() ? "%s isn't healthy (%s); its log may say why" : "the start still waits for %s (%s)")
+                            (seen.wasReady()
+                                            ? "%s isn't healthy (%s); its log may say why"
+                                            : "the start still waits for %s (%s)")
                                     .formatted(first.name(), first.health()),
-                            rest.size() > 1 ? List.of(notWorking(rest.subList(1, rest.size()))) : List.of(),
+                            rest.size() > 1
+                                    ? List.of(notWorking(rest.subList(1, rest.size())))
+                                    : List.of(),
                             List.of(seen.cures().logs(first.component()))));
         } else if (found.isEmpty() && !seen.wasReady()) {
             found.add(
-                    new Finding("starting", "the cluster isn't ready yet", List.of(), List.of(seen.cures().jarnetes("env", "--wait", "60"))));
+                    new Finding(
+                            "starting",
+                            "the cluster isn't ready yet",
+                            List.of(),
+                            List.of(seen.cures().jarnetes("env", "--wait", "60"))));
         }
     }
 
@@ -128,16 +143,21 @@ public final class Diagnosis {
     }
 
     private List<ComponentHealth> unexplained() {
-        return table().rows().stream().filter(row -> !row.healthy() && !found.explains(row.component())).toList();
+        return table().rows().stream()
+                .filter(row -> !row.healthy() && !found.explains(row.component()))
+                .toList();
     }
 
     private static String notWorking(List<ComponentHealth> rows) {
-        return "not healthy: " + String.join(", ", rows.stream().map(ComponentHealth::name).toList());
+        return "not healthy: "
+                + String.join(", ", rows.stream().map(ComponentHealth::name).toList());
     }
 
     /** Everything that is wrong, the root cause first; empty for a healthy cluster. */
     public List<Finding> findings() {
-        return found.isEmpty() ? List.of() : found.all().stream().map(seen.cures()::connected).toList();
+        return found.isEmpty()
+                ? List.of()
+                : found.all().stream().map(seen.cures()::connected).toList();
     }
 
     /** The findings that keep the cluster from becoming ready until somebody repairs it. */

@@ -35,11 +35,24 @@ final class EtcdCalls implements AutoCloseable {
         Security security =
                 survey.options().insecureEtcd()
                         ? null
-                        : new Security(own + ".crt", own + ".key", pki.resolve("etcd/ca.crt").toString(), false, "");
+                        : new Security(
+                                own + ".crt",
+                                own + ".key",
+                                pki.resolve("etcd/ca.crt").toString(),
+                                false,
+                                "");
         this.limit = survey.limit();
         this.client =
                 new Client(
-                        new ClientConfig(List.of(member.member().clientUrl()), limit, limit, limit, 0, 0, security, null),
+                        new ClientConfig(
+                                List.of(member.member().clientUrl()),
+                                limit,
+                                limit,
+                                limit,
+                                0,
+                                0,
+                                security,
+                                null),
                         new ClientLog(OutputStream.nullOutputStream(), false, "status"));
     }
 
@@ -50,11 +63,16 @@ final class EtcdCalls implements AutoCloseable {
         TxnRequest never =
                 TxnRequest.newBuilder()
                         .addCompare(Compare.newBuilder().setKey(key).setVersion(-1))
-                        .addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(key)))
+                        .addSuccess(
+                                RequestOp.newBuilder()
+                                        .setRequestPut(PutRequest.newBuilder().setKey(key)))
                         .build();
         try (EtcdCalls etcd = new EtcdCalls(survey, member)) {
             etcd.range(RangeRequest.newBuilder().setKey(key));
-            etcd.client.call(Method.write("KV/Txn", TxnResponse.parser()), never, Deadline.forServer(etcd.limit));
+            etcd.client.call(
+                    Method.write("KV/Txn", TxnResponse.parser()),
+                    never,
+                    Deadline.forServer(etcd.limit));
             return "";
         } catch (ClientException | TlsException e) {
             return String.valueOf(e.getMessage());
@@ -63,7 +81,9 @@ final class EtcdCalls implements AutoCloseable {
 
     RangeResponse range(RangeRequest.Builder request) {
         return client.call(
-                Method.read("KV/Range", RangeResponse.parser()), request.setSerializable(true).build(), Deadline.forServer(limit));
+                Method.read("KV/Range", RangeResponse.parser()),
+                request.setSerializable(true).build(),
+                Deadline.forServer(limit));
     }
 
     @Override

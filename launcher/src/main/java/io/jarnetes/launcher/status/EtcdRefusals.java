@@ -12,7 +12,9 @@ record EtcdRefusals(Evidence seen, Findings found) {
 
     void run() {
         for (MemberAnswers member : seen.survey().members()) {
-            if (member.answers() && seen.fault(member.name()).isEmpty() && !seen.survey().lines().isLearner(member.name())) {
+            if (member.answers()
+                    && seen.fault(member.name()).isEmpty()
+                    && !seen.survey().lines().isLearner(member.name())) {
                 ask(member);
                 return;
             }
@@ -29,9 +31,14 @@ record EtcdRefusals(Evidence seen, Findings found) {
         }
         List<String> alarms = new ArrayList<>(Trees.texts(member.status().json(), "errors"));
         alarms.add(member.row().health());
-        Optional<String> corrupt = alarms.stream().filter(alarm -> alarm.contains("CORRUPT")).findFirst();
-        found.add(corrupt.map(this::corrupt).orElseGet(() -> new FullEtcd(seen, member).finding()), true);
-        seen.survey().members().stream().filter(MemberAnswers::answers).forEach(each -> found.explain(each.name()));
+        Optional<String> corrupt =
+                alarms.stream().filter(alarm -> alarm.contains("CORRUPT")).findFirst();
+        found.add(
+                corrupt.map(this::corrupt).orElseGet(() -> new FullEtcd(seen, member).finding()),
+                true);
+        seen.survey().members().stream()
+                .filter(MemberAnswers::answers)
+                .forEach(each -> found.explain(each.name()));
     }
 
     private boolean authentication(MemberAnswers member) {
@@ -50,7 +57,13 @@ record EtcdRefusals(Evidence seen, Findings found) {
                                 ? List.of(cures.etcdctl("auth", "disable", "--user", "root"))
                                 : List.of(
                                         cures.jarnetes("pki", "etcd-root"),
-                                        cures.etcdctl("auth", "disable", "--cert", root + ".crt", "--key", root + ".key"))),
+                                        cures.etcdctl(
+                                                "auth",
+                                                "disable",
+                                                "--cert",
+                                                root + ".crt",
+                                                "--key",
+                                                root + ".key"))),
                 true);
         return true;
     }
@@ -58,18 +71,23 @@ record EtcdRefusals(Evidence seen, Findings found) {
     private Finding corrupt(String alarm) {
         List<MemberAnswers> members = seen.survey().members();
         Optional<MemberAnswers> named =
-                members.stream().filter(member -> alarm.startsWith("memberID:" + member.id() + " ")).findFirst();
+                members.stream()
+                        .filter(member -> alarm.startsWith("memberID:" + member.id() + " "))
+                        .findFirst();
         List<String> effects = new ArrayList<>(List.of("etcd refuses all writes"));
         List<String> commands = new ArrayList<>();
         if (named.isPresent() && members.size() > 2) {
-            commands.addAll(new MemberRepairs(seen, ListedMembers.newest(members)).replacement(named.get()));
+            commands.addAll(
+                    new MemberRepairs(seen, ListedMembers.newest(members))
+                            .replacement(named.get()));
         } else {
             effects.add("if the alarm returns, only a snapshot can bring back the right data");
         }
         commands.add(seen.cures().etcdctl("alarm", "disarm"));
         return new Finding(
                 "etcd-corrupt",
-                "etcd has the alarm CORRUPT" + named.map(member -> " for the data of " + member.name()).orElse(""),
+                "etcd has the alarm CORRUPT"
+                        + named.map(member -> " for the data of " + member.name()).orElse(""),
                 effects,
                 commands);
     }

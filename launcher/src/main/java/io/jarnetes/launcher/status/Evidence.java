@@ -22,7 +22,11 @@ import java.util.Map;
  * @param faults in words, by the name of the member or node
  */
 record Evidence(
-        Survey survey, StatusTable table, List<ComponentStatus> statuses, Map<String, String> faults, Cures cures) {
+        Survey survey,
+        StatusTable table,
+        List<ComponentStatus> statuses,
+        Map<String, String> faults,
+        Cures cures) {
 
     static Evidence gather(Path dir, Survey survey) {
         List<ComponentHealth> rows = HealthCheck.rows(survey);

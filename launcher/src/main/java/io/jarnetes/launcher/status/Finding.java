@@ -1,8 +1,8 @@
 package io.jarnetes.launcher.status;
 
-import java.util.stream.Stream;
 import io.jarnetes.launcher.text.CommandName;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One thing that is wrong with a cluster.
@@ -24,7 +24,11 @@ public record Finding(String kind, String cause, List<String> effects, List<Stri
     }
 
     Finding withEffects(List<String> more) {
-        return new Finding(kind, cause, Stream.concat(effects.stream(), more.stream()).distinct().toList(), commands);
+        return new Finding(
+                kind,
+                cause,
+                Stream.concat(effects.stream(), more.stream()).distinct().toList(),
+                commands);
     }
 
     /** With the name by which the user calls this program in place of {@code jarnetes}. */

@@ -58,7 +58,12 @@ final class Findings {
 
     /** Adds an effect to the first finding that blocks, or else to the first. */
     void addEffect(String effect) {
-        add(all.stream().filter(this::blocks).findFirst().orElseGet(all::getFirst).withEffects(List.of(effect)));
+        add(
+                all.stream()
+                        .filter(this::blocks)
+                        .findFirst()
+                        .orElseGet(all::getFirst)
+                        .withEffects(List.of(effect)));
     }
 
     List<Finding> all() {

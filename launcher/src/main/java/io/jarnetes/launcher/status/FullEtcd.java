@@ -5,13 +5,13 @@ import io.jarnetes.etcd.ctl.client.ClientException;
 import io.jarnetes.etcd.ctl.text.Humanize;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
+import io.jarnetes.etcd.proto.mvccpb.KeyValue;
 import io.jarnetes.launcher.cluster.MemberAnswers;
 import io.jarnetes.launcher.network.Answer;
 import io.jarnetes.text.pem.TlsException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import io.jarnetes.etcd.proto.mvccpb.KeyValue;
 
 /** Works out what must go before the alarm NOSPACE can be disarmed: only history, or keys too. */
 final class FullEtcd {
@@ -25,7 +25,8 @@ final class FullEtcd {
 
     private final Evidence seen;
     private final MemberAnswers member;
-    private final List<String> effects = new ArrayList<>(List.of("etcd refuses all writes except deletions"));
+    private final List<String> effects =
+            new ArrayList<>(List.of("etcd refuses all writes except deletions"));
     private final List<String> commands = new ArrayList<>();
 
     FullEtcd(Evidence seen, MemberAnswers member) {
@@ -46,13 +47,16 @@ final class FullEtcd {
                 effects.add("its keys can't be read: " + e.getMessage());
             }
             commands.add(cures.etcdctl("defrag"));
-            effects.add("`%s` shows what fills it; `up --etcd-arg quota-backend-bytes=N` sets another quota".formatted(cures.jarnetes("registry", "du")));
+            effects.add(
+                    "`%s` shows what fills it; `up --etcd-arg quota-backend-bytes=N` sets another quota"
+                            .formatted(cures.jarnetes("registry", "du")));
         }
         commands.add(cures.etcdctl("alarm", "disarm"));
         return new Finding(
                 "etcd-nospace",
                 full
-                        ? "etcd has the alarm NOSPACE: its database has reached the quota of " + Humanize.bytes(quota)
+                        ? "etcd has the alarm NOSPACE: its database has reached the quota of "
+                                + Humanize.bytes(quota)
                         : "etcd still has the alarm NOSPACE, although its database has room now",
                 effects,
                 commands);
@@ -62,7 +66,10 @@ final class FullEtcd {
     private void compact(EtcdCalls etcd, int deletions) {
         long revision = etcd.range(RangeRequest.newBuilder().setKey(NUL)).getHeader().getRevision();
         if (deletions > 0 || hasHistory(etcd, revision)) {
-            commands.add(seen.cures().etcdctl("compact", String.valueOf(revision + deletions), "--physical"));
+            commands.add(
+                    seen.cures()
+                            .etcdctl(
+                                    "compact", String.valueOf(revision + deletions), "--physical"));
         }
     }
 
@@ -82,7 +89,12 @@ final class FullEtcd {
         ByteString from = NUL;
         RangeResponse page;
         do {
-            page = etcd.range(RangeRequest.newBuilder().setKey(from).setRangeEnd(NUL).setLimit(PAGE_KEYS));
+            page =
+                    etcd.range(
+                            RangeRequest.newBuilder()
+                                    .setKey(from)
+                                    .setRangeEnd(NUL)
+                                    .setLimit(PAGE_KEYS));
             for (KeyValue each : page.getKvsList()) {
                 keys.add(each.getKey().toStringUtf8(), each.getSerializedSize());
                 from = each.getKey().concat(NUL);
@@ -90,7 +102,8 @@ final class FullEtcd {
         } while (page.getMore());
         List<List<String>> ranges = keys.toDelete(quota, MOST_DELETIONS);
         if (!ranges.isEmpty()) {
-            effects.add("compacting isn't enough, so the commands below save a snapshot, and delete the largest keys");
+            effects.add(
+                    "compacting isn't enough, so the commands below save a snapshot, and delete the largest keys");
             commands.add(seen.cures().jarnetes("snapshot", "save"));
             ranges.forEach(range -> commands.add(seen.cures().delete(range)));
         }

@@ -19,7 +19,8 @@ final class LargeKeys {
     /** Deleting less than this share of the quota isn't worth the loss. */
     private static final double LEAST_SHARE = 0.02;
 
-    private static final Pattern SPARE_OBJECT = Pattern.compile("/registry/(configmaps|secrets|events)/(?!kube-system/).*");
+    private static final Pattern SPARE_OBJECT =
+            Pattern.compile("/registry/(configmaps|secrets|events)/(?!kube-system/).*");
     private static final Pattern FOLDER = Pattern.compile("/?[\\w.][\\w.-]*/");
     private static final Pattern NUMBERED = Pattern.compile("([ -~]*[ -~&&\\D])\\d+");
 
@@ -44,17 +45,23 @@ final class LargeKeys {
         }
         Matcher numbered = NUMBERED.matcher(key);
         // The colon follows the digits in ASCII.
-        return numbered.matches() ? List.of(numbered.group(1) + "0", numbered.group(1) + ":") : List.of(key);
+        return numbered.matches()
+                ? List.of(numbered.group(1) + "0", numbered.group(1) + ":")
+                : List.of(key);
     }
 
-    /** The arguments of each {@code etcdctl del}; none if all fits, or if deleting wouldn't help. */
+    /**
+     * The arguments of each {@code etcdctl del}; none if all fits, or if deleting wouldn't help.
+     */
     List<List<String>> toDelete(long quota, int most) {
         Map<List<String>, LongSummaryStatistics> left = new LinkedHashMap<>(sizes);
         List<List<String>> chosen = new ArrayList<>();
         while (needed(left) > quota * USABLE_SHARE) {
             Optional<List<String>> largest =
                     left.entrySet().stream()
-                            .filter(each -> !each.getKey().isEmpty() && each.getValue().getSum() > quota * LEAST_SHARE)
+                            .filter(each ->
+                                    !each.getKey().isEmpty()
+                                            && each.getValue().getSum() > quota * LEAST_SHARE)
                             .max(Comparator.comparingLong(each -> each.getValue().getSum()))
                             .map(Map.Entry::getKey);
             if (largest.isEmpty() || chosen.size() == most) {

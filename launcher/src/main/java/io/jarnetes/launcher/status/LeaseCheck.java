@@ -29,7 +29,8 @@ record LeaseCheck(Evidence seen, Findings found) {
                 holder(name);
                 line.args().stream()
                         .filter(arg -> arg.startsWith(KUBECONFIG))
-                        .forEach(arg -> credentials(name, Path.of(arg.substring(KUBECONFIG.length()))));
+                        .forEach(arg ->
+                                credentials(name, Path.of(arg.substring(KUBECONFIG.length()))));
             }
         }
     }
@@ -43,9 +44,12 @@ record LeaseCheck(Evidence seen, Findings found) {
         found.add(
                 new Finding(
                         "lease-held",
-                        "the Lease of %s is held by \"%s\", for %d s after each renewal".formatted(name, lease.holder(), lease.durationSeconds()),
+                        "the Lease of %s is held by \"%s\", for %d s after each renewal"
+                                .formatted(name, lease.holder(), lease.durationSeconds()),
                         List.of("unless that holder does the work, " + ComponentCheck.effect(name)),
-                        List.of(seen.cures().kubectl("delete", "lease", name, "-n", "kube-system"))),
+                        List.of(
+                                seen.cures()
+                                        .kubectl("delete", "lease", name, "-n", "kube-system"))),
                 lease.durationSeconds() > LONG_LEASE_SECONDS);
     }
 
@@ -61,16 +65,20 @@ record LeaseCheck(Evidence seen, Findings found) {
             return;
         }
         found.explain(name);
-        Optional<Finding> rbac = found.all().stream().filter(each -> each.kind().equals("rbac")).findFirst();
+        Optional<Finding> rbac =
+                found.all().stream().filter(each -> each.kind().equals("rbac")).findFirst();
         List<String> effects = List.of(ComponentCheck.effect(name));
         found.add(
                 rbac.isPresent() && answer.code() == 403
                         ? rbac.get().withEffects(effects)
                         : new Finding(
                                 "credentials",
-                                "the API server refuses %s with %s: %s".formatted(name, kubeconfig, answer.text()),
+                                "the API server refuses %s with %s: %s"
+                                        .formatted(name, kubeconfig, answer.text()),
                                 effects,
-                                List.of(seen.cures().jarnetes("pki", "repair"), seen.cures().jarnetes("member", "restart"))),
+                                List.of(
+                                        seen.cures().jarnetes("pki", "repair"),
+                                        seen.cures().jarnetes("member", "restart"))),
                 true);
     }
 }

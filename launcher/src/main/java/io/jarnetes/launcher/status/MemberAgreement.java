@@ -60,7 +60,8 @@ final class MemberAgreement {
         Map<JsonNode, JsonNode> hashes = new HashMap<>();
         for (Answer answer : Survey.results(asked)) {
             JsonNode hash = answer.json().path("hash");
-            JsonNode other = answer.ok() ? hashes.put(answer.json().path("compact_revision"), hash) : null;
+            JsonNode other =
+                    answer.ok() ? hashes.put(answer.json().path("compact_revision"), hash) : null;
             if (other != null && !other.equals(hash)) {
                 return false;
             }

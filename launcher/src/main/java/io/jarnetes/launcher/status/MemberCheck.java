@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/** Compares etcd's own list of members with those that work, and finds out what the quorum lacks. */
+/**
+ * Compares etcd's own list of members with those that work, and finds out what the quorum lacks.
+ */
 final class MemberCheck {
 
     private static final String NO_QUORUM = "etcd has no quorum, so nothing can be written";
@@ -47,7 +49,8 @@ final class MemberCheck {
         boolean led = false;
         for (MemberAnswers member : members) {
             String fault = seen.fault(member.name());
-            boolean isolated = fault.contains("paused") || (fault.contains("cut off") && members.size() > 1);
+            boolean isolated =
+                    fault.contains("paused") || (fault.contains("cut off") && members.size() > 1);
             boolean hasData = !hasLostData(member);
             if (!hasData) {
                 lost.add(member);
@@ -115,7 +118,10 @@ final class MemberCheck {
                     new Finding(
                             "member-unstarted",
                             advice.cause(),
-                            List.of(blocks ? NO_QUORUM : "it has no copy of the data, and unless it is a learner, it counts as a failed member"),
+                            List.of(
+                                    blocks
+                                            ? NO_QUORUM
+                                            : "it has no copy of the data, and unless it is a learner, it counts as a failed member"),
                             advice.commands()),
                     blocks);
         }
@@ -130,7 +136,8 @@ final class MemberCheck {
                 return;
             }
         }
-        Optional<String> conflict = membersData ? MemberAgreement.conflict(members) : Optional.empty();
+        Optional<String> conflict =
+                membersData ? MemberAgreement.conflict(members) : Optional.empty();
         if (conflict.isPresent()) {
             split(new MemberRepairs(seen, list).reunite(conflict.get()));
         }
@@ -147,19 +154,35 @@ final class MemberCheck {
             JsonNode entry = list.entry(member);
             if (Trees.flag(entry, "isLearner") && member.answers()) {
                 seen.table()
-                        .remark("%s is a learner, and has no vote until `%s`"
-                                .formatted(member.name(), cures.etcdctl("member", "promote", ListedMembers.id(entry))));
+                        .remark(
+                                "%s is a learner, and has no vote until `%s`"
+                                        .formatted(
+                                                member.name(),
+                                                cures.etcdctl(
+                                                        "member",
+                                                        "promote",
+                                                        ListedMembers.id(entry))));
             }
             String own = member.member().peerUrl();
             List<String> urls = Trees.texts(entry, "peerURLs");
             // A single member needs no peer URL.
-            if (list.entries().size() > 1 && !urls.isEmpty() && !urls.contains(own) && !urls.contains(own.replace(UpOptions.LOOPBACK, "localhost"))) {
+            if (list.entries().size() > 1
+                    && !urls.isEmpty()
+                    && !urls.contains(own)
+                    && !urls.contains(own.replace(UpOptions.LOOPBACK, "localhost"))) {
                 found.add(
                         new Finding(
                                 "member-url",
-                                "etcd has the peer URL %s for %s, which listens at %s".formatted(urls.getFirst(), member.name(), own),
+                                "etcd has the peer URL %s for %s, which listens at %s"
+                                        .formatted(urls.getFirst(), member.name(), own),
                                 List.of("the other members can't connect to it"),
-                                List.of(cures.etcdctl("member", "update", ListedMembers.id(entry), "--peer-urls", own))));
+                                List.of(
+                                        cures.etcdctl(
+                                                "member",
+                                                "update",
+                                                ListedMembers.id(entry),
+                                                "--peer-urls",
+                                                own))));
             }
         }
     }

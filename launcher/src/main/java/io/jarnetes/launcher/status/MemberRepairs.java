@@ -30,11 +30,13 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
     private static final Pattern DAMAGE =
             Pattern.compile(
                     "(?i)has lost its data|has no data|was replaced|corrupt|database ends at|readable metadata|invalid database"
-                            + "|already been bootstrapped|member[/\\\\](wal|snap)|" + SPLIT);
+                            + "|already been bootstrapped|member[/\\\\](wal|snap)|"
+                            + SPLIT);
 
     /** Errors of files whose content is intact. */
     private static final Pattern OBSTACLE =
-            Pattern.compile("(?i)no space left|quota exceeded|read-only|denied|locked by|too many open");
+            Pattern.compile(
+                    "(?i)no space left|quota exceeded|read-only|denied|locked by|too many open");
 
     static boolean isAboutData(String reason) {
         return DAMAGE.matcher(reason).find() && !OBSTACLE.matcher(reason).find();
@@ -60,7 +62,9 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
         return new Finding(
                 "member-data",
                 cause(member),
-                List.of(effect, "nothing is lost: as a new member, it gets the data from the others"),
+                List.of(
+                        effect,
+                        "nothing is lost: as a new member, it gets the data from the others"),
                 replacement(member));
     }
 
@@ -79,7 +83,8 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
         if (Files.exists(files(member))) {
             commands.add(ShellSyntax.current().remove(files(member)));
         }
-        commands.add(cures().etcdctl("member", "add", name, "--peer-urls", member.member().peerUrl()));
+        commands.add(
+                cures().etcdctl("member", "add", name, "--peer-urls", member.member().peerUrl()));
         commands.add(cures().jarnetes("member", "start", name));
         return commands;
     }
@@ -108,11 +113,18 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
             return new Finding(
                     "quorum-data",
                     cause,
-                    List.of(effect, "what was written after %s can't be recovered".formatted(source.get())),
+                    List.of(
+                            effect,
+                            "what was written after %s can't be recovered".formatted(source.get())),
                     List.of(cures().jarnetes("snapshot", "restore", source.get().toString())));
         }
         List<String> commands = new ArrayList<>();
-        commands.add(cures().jarnetes(Stream.concat(Stream.of("member", "stop"), lost.stream().map(MemberAnswers::name)).toArray(String[]::new)));
+        commands.add(
+                cures().jarnetes(
+                                Stream.concat(
+                                                Stream.of("member", "stop"),
+                                                lost.stream().map(MemberAnswers::name))
+                                        .toArray(String[]::new)));
         for (MemberAnswers member : lost) {
             Path files = files(member);
             if (Files.exists(files)) {
@@ -125,7 +137,8 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
                 "data-lost",
                 cause,
                 List.of(
-                        "the objects can't be recovered, unless you have a backup for `%s`".formatted(cures().jarnetes("snapshot", "restore", "FILE")),
+                        "the objects can't be recovered, unless you have a backup for `%s`"
+                                .formatted(cures().jarnetes("snapshot", "restore", "FILE")),
                         "the commands below start over with an empty cluster"),
                 commands);
     }
@@ -136,9 +149,13 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
             return newest(all.stream().filter(member -> !lost.contains(member)));
         }
         // None of them runs. Members that disagree are all refused, although some are intact.
-        List<MemberAnswers> intact = all.stream().filter(member -> cause(member).contains(SPLIT) && revision(member) > 0).toList();
+        List<MemberAnswers> intact =
+                all.stream()
+                        .filter(member -> cause(member).contains(SPLIT) && revision(member) > 0)
+                        .toList();
         try {
-            List<CommandLines.Member> majority = new OneCluster(cures().dir(), seen.survey().lines()::members).majority();
+            List<CommandLines.Member> majority =
+                    new OneCluster(cures().dir(), seen.survey().lines()::members).majority();
             return newest(intact.stream().filter(member -> majority.contains(member.member())));
         } catch (UserException noMajority) {
             return newest(intact.stream());
@@ -171,7 +188,14 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
             commands.add(cures().jarnetes("member", "stop", source.name()));
         }
         commands.add(cures().jarnetes("snapshot", "restore", source.member().folder().toString()));
-        return new Finding(kind, cause, List.of(effect, "writes that haven't reached %s can't be recovered".formatted(source.name())), commands);
+        return new Finding(
+                kind,
+                cause,
+                List.of(
+                        effect,
+                        "writes that haven't reached %s can't be recovered"
+                                .formatted(source.name())),
+                commands);
     }
 
     /** For running members that disagree; the leader with the most writes wins. */
@@ -182,7 +206,8 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
                 "the API server gets different answers from them",
                 Collections.max(
                         seen.survey().members(),
-                        Comparator.comparing((MemberAnswers member) -> member.row().leader().equals("yes"))
+                        Comparator.comparing((MemberAnswers member) ->
+                                        member.row().leader().equals("yes"))
                                 .thenComparingLong(MemberAnswers::revision)));
     }
 
@@ -193,6 +218,8 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
                 "member-folder",
                 "the folder of %s was replaced or removed while it ran".formatted(member.name()),
                 List.of("it still serves its data, but loses that when it stops"),
-                List.of(cures().jarnetes("snapshot", "save", name), cures().jarnetes("snapshot", "restore", name)));
+                List.of(
+                        cures().jarnetes("snapshot", "save", name),
+                        cures().jarnetes("snapshot", "restore", name)));
     }
 }

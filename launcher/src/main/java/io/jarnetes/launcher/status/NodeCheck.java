@@ -36,15 +36,25 @@ record NodeCheck(Evidence seen, Findings found) {
             if (node.ready() && !node.unschedulable() && taints(node).isEmpty()) {
                 open++;
                 selected |= node.labels().entrySet().containsAll(selector.entrySet());
-            } else if (node.ready() && !node.labels().containsKey("node-role.kubernetes.io/control-plane")) {
+            } else if (node.ready()
+                    && !node.labels().containsKey("node-role.kubernetes.io/control-plane")) {
                 closed.add(node);
             }
         }
         if (open == 0 && !closed.isEmpty()) {
             closed(closed);
         } else if (open > 0 && !selected) {
-            found.add(new Finding("node-selector", "admission gives new Pods the node selector %s, which no node has".formatted(selector), PENDING,
-                    List.of(seen.cures().kubectl("get", "mutatingwebhookconfigurations,mutatingadmissionpolicies"))));
+            found.add(
+                    new Finding(
+                            "node-selector",
+                            "admission gives new Pods the node selector %s, which no node has"
+                                    .formatted(selector),
+                            PENDING,
+                            List.of(
+                                    seen.cures()
+                                            .kubectl(
+                                                    "get",
+                                                    "mutatingwebhookconfigurations,mutatingadmissionpolicies"))));
         } else if (open > 0) {
             full(open);
         }
@@ -56,12 +66,19 @@ record NodeCheck(Evidence seen, Findings found) {
         List<String> causes =
                 HealthCheck.unreadyNodes(seen.survey()).stream()
                         .filter(name -> !found.explains(name))
-                        .map(name -> "the Node " + name + (listed.contains(name) ? " isn't Ready" : " was deleted"))
+                        .map(name ->
+                                "the Node "
+                                        + name
+                                        + (listed.contains(name) ? " isn't Ready" : " was deleted"))
                         .toList();
         if (!causes.isEmpty()) {
-            found.add(new Finding("node-unready", String.join("; ", causes),
-                    List.of("no Pod is scheduled there; like a kubelet, a simulated node registers when it starts"),
-                    List.of(seen.cures().jarnetes("member", "restart", Switches.NODES))));
+            found.add(
+                    new Finding(
+                            "node-unready",
+                            String.join("; ", causes),
+                            List.of(
+                                    "no Pod is scheduled there; like a kubelet, a simulated node registers when it starts"),
+                            List.of(seen.cures().jarnetes("member", "restart", Switches.NODES))));
         }
     }
 
@@ -69,7 +86,10 @@ record NodeCheck(Evidence seen, Findings found) {
     private static List<Taint> taints(Node node) {
         List<Taint> taints = new ArrayList<>();
         for (Taint taint : node.taints()) {
-            if (taint.hard() && !taint.key().matches("node\\.kubernetes\\.io/(not-ready|unreachable|unschedulable)")) {
+            if (taint.hard()
+                    && !taint.key()
+                            .matches(
+                                    "node\\.kubernetes\\.io/(not-ready|unreachable|unschedulable)")) {
                 taints.add(taint);
             }
         }
@@ -90,7 +110,12 @@ record NodeCheck(Evidence seen, Findings found) {
                 commands.add(seen.cures().kubectl("taint", "node", node.name(), text + "-"));
             }
         }
-        found.add(new Finding("unschedulable", "no node takes new Pods: " + String.join(", ", causes), PENDING, commands));
+        found.add(
+                new Finding(
+                        "unschedulable",
+                        "no node takes new Pods: " + String.join(", ", causes),
+                        PENDING,
+                        commands));
     }
 
     /** The scheduler has already counted the Pods of each node. */
@@ -103,9 +128,21 @@ record NodeCheck(Evidence seen, Findings found) {
                 String hash = "-" + pod.label("pod-template-hash");
                 String command =
                         owner != null && owner.name().endsWith(hash)
-                                ? seen.cures().kubectl("scale", "deployment", owner.name().replace(hash, ""), "-n", pod.namespace(), "--replicas=1")
+                                ? seen.cures()
+                                        .kubectl(
+                                                "scale",
+                                                "deployment",
+                                                owner.name().replace(hash, ""),
+                                                "-n",
+                                                pod.namespace(),
+                                                "--replicas=1")
                                 : seen.cures().kubectl("get", "pods", "--all-namespaces");
-                found.add(new Finding("nodes-full", "every node has as many Pods as it can take", PENDING, List.of(command)));
+                found.add(
+                        new Finding(
+                                "nodes-full",
+                                "every node has as many Pods as it can take",
+                                PENDING,
+                                List.of(command)));
                 return;
             }
         }

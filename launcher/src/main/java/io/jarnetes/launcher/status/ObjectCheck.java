@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.status;
 
+import io.jarnetes.apiserver.server.routes.HealthPaths;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
@@ -9,7 +10,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
-import io.jarnetes.apiserver.server.routes.HealthPaths;
 
 /** Finds stored objects that break the API: unreadable ones, reduced roles, dead APIServices. */
 record ObjectCheck(Evidence seen, Findings found) {
@@ -17,7 +17,8 @@ record ObjectCheck(Evidence seen, Findings found) {
     private static final String API_SERVICES =
             "/apis/apiregistration.k8s.io/v1/apiservices?labelSelector=%21kube-aggregator.kubernetes.io%2Fautomanaged";
 
-    static final List<String> PATHS = List.of(HealthPaths.DAMAGE, API_SERVICES, NodeCheck.UNSCHEDULED);
+    static final List<String> PATHS =
+            List.of(HealthPaths.DAMAGE, API_SERVICES, NodeCheck.UNSCHEDULED);
 
     private static final String UNDECODABLE = "(?s)unable to decode key \"(.*?)\": (.*)";
 
@@ -41,7 +42,8 @@ record ObjectCheck(Evidence seen, Findings found) {
                 found.add(
                         new Finding(
                                 "undecodable",
-                                "the value of %s in etcd can't be decoded: %s".formatted(key, parts.group(2)),
+                                "the value of %s in etcd can't be decoded: %s"
+                                        .formatted(key, parts.group(2)),
                                 List.of(
                                         "lists of this resource fail, so controllers that need one can't start",
                                         "an object that had this key can't be recovered, except from etcd's history or a snapshot"),
@@ -59,9 +61,14 @@ record ObjectCheck(Evidence seen, Findings found) {
         List<String> commands = new ArrayList<>();
         for (JsonNode object : damaged) {
             if (Trees.flag(object, "protected")) {
-                commands.add(seen.cures().kubectl(
-                        "annotate", Trees.text(object, "kind").toLowerCase(Locale.ROOT), Trees.text(object, "name"),
-                        "rbac.authorization.kubernetes.io/autoupdate=true", "--overwrite"));
+                commands.add(
+                        seen.cures()
+                                .kubectl(
+                                        "annotate",
+                                        Trees.text(object, "kind").toLowerCase(Locale.ROOT),
+                                        Trees.text(object, "name"),
+                                        "rbac.authorization.kubernetes.io/autoupdate=true",
+                                        "--overwrite"));
             }
         }
         commands.add(seen.cures().jarnetes("member", "restart", "kube-apiserver"));
@@ -69,12 +76,19 @@ record ObjectCheck(Evidence seen, Findings found) {
         found.add(
                 new Finding(
                         "rbac",
-                        "the %s %s %s%s".formatted(
-                                Trees.text(first, "kind"),
-                                Trees.text(first, "name"),
-                                Trees.flag(first, "missing") ? "is missing" : "lacks some of its default permissions",
-                                damaged.size() > 1 ? ", and %d more are damaged".formatted(damaged.size() - 1) : ""),
-                        List.of("RBAC forbids that component's requests, until a start of the API server restores the defaults"),
+                        "the %s %s %s%s"
+                                .formatted(
+                                        Trees.text(first, "kind"),
+                                        Trees.text(first, "name"),
+                                        Trees.flag(first, "missing")
+                                                ? "is missing"
+                                                : "lacks some of its default permissions",
+                                        damaged.size() > 1
+                                                ? ", and %d more are damaged"
+                                                        .formatted(damaged.size() - 1)
+                                                : ""),
+                        List.of(
+                                "RBAC forbids that component's requests, until a start of the API server restores the defaults"),
                         commands));
     }
 
@@ -85,9 +99,15 @@ record ObjectCheck(Evidence seen, Findings found) {
             if (!available.status().equals("False")) {
                 continue;
             }
-            String cause = "the APIService %s isn't available: %s".formatted(service.name(), available.message());
+            String cause =
+                    "the APIService %s isn't available: %s"
+                            .formatted(service.name(), available.message());
             // Our own add-on starts after the cluster is ready.
-            if (seen.survey().options().workers().addons().contains(service.text("spec", "service", "name"))) {
+            if (seen.survey()
+                    .options()
+                    .workers()
+                    .addons()
+                    .contains(service.text("spec", "service", "name"))) {
                 seen.table().remark(cause);
                 continue;
             }
@@ -95,7 +115,8 @@ record ObjectCheck(Evidence seen, Findings found) {
                     new Finding(
                             "apiservice",
                             cause,
-                            List.of("discovery fails and deleted namespaces stay Terminating, until its server runs or it is deleted"),
+                            List.of(
+                                    "discovery fails and deleted namespaces stay Terminating, until its server runs or it is deleted"),
                             List.of(seen.cures().kubectl("delete", "apiservice", service.name()))));
         }
     }

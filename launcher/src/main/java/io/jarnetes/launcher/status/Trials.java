@@ -26,8 +26,10 @@ record Trials(Evidence seen) {
     private static final String NAME = "jarnetes-status";
     private static final String CORE = "/api/v1/namespaces/default/";
     private static final String APPS = "/apis/apps/v1/namespaces/default/";
-    private static final String DEPLOYMENTS = "system:serviceaccount:kube-system:deployment-controller";
-    private static final String REPLICA_SETS = "system:serviceaccount:kube-system:replicaset-controller";
+    private static final String DEPLOYMENTS =
+            "system:serviceaccount:kube-system:deployment-controller";
+    private static final String REPLICA_SETS =
+            "system:serviceaccount:kube-system:replicaset-controller";
 
     /** Only after its time-out does the API server name a webhook that hangs. */
     private static final Duration LONGEST_WEBHOOK = Duration.ofSeconds(30);
@@ -56,7 +58,9 @@ record Trials(Evidence seen) {
         /** A missing object or a conflict is noticed only after admission, or is no refusal. */
         boolean passed() {
             Answer got = answer.join();
-            return got.ok() || ((got.code() == 404 || got.code() == 409) && !got.text().contains(" denied "));
+            return got.ok()
+                    || ((got.code() == 404 || got.code() == 409)
+                            && !got.text().contains(" denied "));
         }
     }
 
@@ -67,12 +71,26 @@ record Trials(Evidence seen) {
         Duration limit = hooks ? patience() : seen.survey().limit();
         ObjectNode labels = Json.of("app", NAME);
         ObjectNode metadata = Json.of("name", NAME, "labels", labels);
-        ObjectNode pod = Json.of("metadata", metadata, "spec", Json.parse(careful ? CAREFUL : PLAIN));
-        ObjectNode set = Json.of("metadata", metadata, "spec", Json.of("selector", Json.of("matchLabels", labels), "template", pod));
+        ObjectNode pod =
+                Json.of("metadata", metadata, "spec", Json.parse(careful ? CAREFUL : PLAIN));
+        ObjectNode set =
+                Json.of(
+                        "metadata",
+                        metadata,
+                        "spec",
+                        Json.of("selector", Json.of("matchLabels", labels), "template", pod));
         List<Trial> trials = new ArrayList<>();
-        trials.add(new Trial("Deployments can't be created", false, post("", APPS + "deployments", set, limit)));
+        trials.add(
+                new Trial(
+                        "Deployments can't be created",
+                        false,
+                        post("", APPS + "deployments", set, limit)));
         if (seen.survey().options().components().createsAccounts()) {
-            trials.add(new Trial("ReplicaSets can't be created", false, post(DEPLOYMENTS, APPS + "replicasets", set, limit)));
+            trials.add(
+                    new Trial(
+                            "ReplicaSets can't be created",
+                            false,
+                            post(DEPLOYMENTS, APPS + "replicasets", set, limit)));
             trials.add(new Trial(POD, false, post(REPLICA_SETS, CORE + "pods", pod, limit)));
         }
         return trials;
@@ -87,49 +105,102 @@ record Trials(Evidence seen) {
         }
         for (String name : LeaderLease.COMPONENTS) {
             if (components.holdsLease(name)) {
-                trials.add(new Trial(name + " can't renew its Lease", true, write("system:" + name, LeaderLease.PATH, name, "")));
+                trials.add(
+                        new Trial(
+                                name + " can't renew its Lease",
+                                true,
+                                write("system:" + name, LeaderLease.PATH, name, "")));
             }
         }
         ObjectNode binding = named(NAME).set("target", Json.of("name", "node-0"));
-        trials.add(new Trial("Pods can't be scheduled", false, post("system:kube-scheduler", CORE + "pods/" + NAME + "/binding", binding, patience())));
-        trials.add(new Trial("controllers get no tokens", false,
-                post("system:kube-controller-manager", "/api/v1/namespaces/kube-system/serviceaccounts/deployment-controller/token", Json.of("spec", Trees.object()), patience())));
-        if (components.createsAccounts() && seen.survey().get(CORE + "serviceaccounts/default").code() == 404) {
-            trials.add(new Trial("the ServiceAccount default can't be created", true,
-                    post("system:serviceaccount:kube-system:service-account-controller", CORE + "serviceaccounts", named("default"), patience())));
+        trials.add(
+                new Trial(
+                        "Pods can't be scheduled",
+                        false,
+                        post(
+                                "system:kube-scheduler",
+                                CORE + "pods/" + NAME + "/binding",
+                                binding,
+                                patience())));
+        trials.add(
+                new Trial(
+                        "controllers get no tokens",
+                        false,
+                        post(
+                                "system:kube-controller-manager",
+                                "/api/v1/namespaces/kube-system/serviceaccounts/deployment-controller/token",
+                                Json.of("spec", Trees.object()),
+                                patience())));
+        if (components.createsAccounts()
+                && seen.survey().get(CORE + "serviceaccounts/default").code() == 404) {
+            trials.add(
+                    new Trial(
+                            "the ServiceAccount default can't be created",
+                            true,
+                            post(
+                                    "system:serviceaccount:kube-system:service-account-controller",
+                                    CORE + "serviceaccounts",
+                                    named("default"),
+                                    patience())));
         }
         if (seen.survey().options().nodes() > 0) {
             String user = "system:node:node-0";
             String effect = "nodes can't report that they are ready";
-            trials.add(new Trial(effect, !seen.healthy(HealthCheck.NODES), write(user, Survey.NODES, "node-0", "/status")));
-            trials.add(new Trial(effect, false, write(user, "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases", "node-0", "")));
+            trials.add(
+                    new Trial(
+                            effect,
+                            !seen.healthy(HealthCheck.NODES),
+                            write(user, Survey.NODES, "node-0", "/status")));
+            trials.add(
+                    new Trial(
+                            effect,
+                            false,
+                            write(
+                                    user,
+                                    "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases",
+                                    "node-0",
+                                    "")));
         }
         status(trials, APPS + "deployments", _ -> DEPLOYMENTS);
         status(trials, APPS + "replicasets", _ -> REPLICA_SETS);
-        status(trials, CORE + "pods", pod -> Trees.present(pod, "spec", "nodeName") ? "system:node:" + Trees.text(pod, "spec", "nodeName") : "system:kube-scheduler");
+        status(
+                trials,
+                CORE + "pods",
+                pod ->
+                        Trees.present(pod, "spec", "nodeName")
+                                ? "system:node:" + Trees.text(pod, "spec", "nodeName")
+                                : "system:kube-scheduler");
         return trials;
     }
 
     /** An update can be tried only on an object that exists. */
     private void status(List<Trial> trials, String collection, Function<ObjectNode, String> user) {
         for (ObjectNode object : seen.survey().get(collection + "?limit=1").items()) {
-            trials.add(new Trial("workloads can't report that they are ready", false, write(user.apply(object), collection, Trees.name(object), "/status")));
+            trials.add(
+                    new Trial(
+                            "workloads can't report that they are ready",
+                            false,
+                            write(user.apply(object), collection, Trees.name(object), "/status")));
         }
     }
 
     /** Writes an object as it is, or creates it if it is missing. */
-    private CompletableFuture<Answer> write(String user, String collection, String name, String subresource) {
+    private CompletableFuture<Answer> write(
+            String user, String collection, String name, String subresource) {
         String path = collection + "/" + name;
         return Survey.aside(() -> {
             Answer now = seen.survey().getAgain(path);
             if (now.code() == 404) {
                 return api().dryRun(user, "POST", collection, named(name), patience());
             }
-            return now.ok() ? api().dryRun(user, "PUT", path + subresource, now.json(), patience()) : now;
+            return now.ok()
+                    ? api().dryRun(user, "PUT", path + subresource, now.json(), patience())
+                    : now;
         });
     }
 
-    private CompletableFuture<Answer> post(String user, String path, ObjectNode body, Duration limit) {
+    private CompletableFuture<Answer> post(
+            String user, String path, ObjectNode body, Duration limit) {
         return Survey.aside(() -> api().dryRun(user, "POST", path, body, limit));
     }
 

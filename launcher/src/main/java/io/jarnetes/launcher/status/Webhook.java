@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
-import java.net.ConnectException;
 
 /**
  * One admission webhook.
@@ -20,7 +19,8 @@ import java.net.ConnectException;
  */
 record Webhook(String kind, String owner, JsonNode tree) {
 
-    private static final Pattern ON_LOOPBACK = Pattern.compile("https://(localhost|127\\.0\\.0\\.1):(\\d+)(/.*)?");
+    private static final Pattern ON_LOOPBACK =
+            Pattern.compile("https://(localhost|127\\.0\\.0\\.1):(\\d+)(/.*)?");
 
     String name() {
         return Trees.text(tree, "name");
@@ -40,11 +40,14 @@ record Webhook(String kind, String owner, JsonNode tree) {
 
     /** Why it can't answer; empty if it may, or if no request would fail because of that. */
     Optional<String> silence(Survey survey) {
-        if (Trees.text(tree, "failurePolicy").equals("Ignore") || Trees.items(tree, "rules").isEmpty()) {
+        if (Trees.text(tree, "failurePolicy").equals("Ignore")
+                || Trees.items(tree, "rules").isEmpty()) {
             return Optional.empty();
         }
         JsonNode client = tree.path("clientConfig");
-        return (client.has("service") ? ofService(survey, client.path("service")) : ofUrl(survey, Trees.text(client, "url")))
+        return (client.has("service")
+                        ? ofService(survey, client.path("service"))
+                        : ofUrl(survey, Trees.text(client, "url")))
                 .map(why -> "can't answer: " + why);
     }
 
@@ -61,12 +64,17 @@ record Webhook(String kind, String owner, JsonNode tree) {
             return Optional.of(subject + " doesn't exist");
         }
         Answer slices =
-                survey.get("/apis/discovery.k8s.io/v1/namespaces/%s/endpointslices?labelSelector=kubernetes.io%%2Fservice-name%%3D%s".formatted(namespace, name));
+                survey.get(
+                        "/apis/discovery.k8s.io/v1/namespaces/%s/endpointslices?labelSelector=kubernetes.io%%2Fservice-name%%3D%s"
+                                .formatted(namespace, name));
         boolean served =
                 slices.items().stream()
                         .flatMap(slice -> Trees.items(slice, "endpoints").stream())
-                        .anyMatch(endpoint -> endpoint.path("conditions").path("ready").asBoolean(true));
-        return served || !slices.ok() || Trees.text(service.json(), "spec", "type").equals("ExternalName")
+                        .anyMatch(endpoint ->
+                                endpoint.path("conditions").path("ready").asBoolean(true));
+        return served
+                        || !slices.ok()
+                        || Trees.text(service.json(), "spec", "type").equals("ExternalName")
                 ? Optional.empty()
                 : Optional.of(subject + " has no ready endpoints");
     }
@@ -78,7 +86,8 @@ record Webhook(String kind, String owner, JsonNode tree) {
             return Optional.empty();
         }
         try {
-            SocketDialer.tcp(parts.group(1), Integer.parseInt(parts.group(2)), survey.limit()).close();
+            SocketDialer.tcp(parts.group(1), Integer.parseInt(parts.group(2)), survey.limit())
+                    .close();
             return Optional.empty();
         } catch (IOException | IllegalArgumentException e) {
             return Optional.of("nothing listens at " + url);

@@ -1,18 +1,24 @@
 package io.jarnetes.launcher.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.Lease;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class LeaderLeaseTest {
 
     private static boolean renewed(LeaderLease watched, String holder, int second) {
         String time = KubeObject.microTime(Instant.ofEpochSecond(second));
-        Lease lease = new Lease(KubeObject.of(Json.of("spec", Json.of("holderIdentity", holder, "renewTime", time))));
+        Lease lease =
+                new Lease(
+                        KubeObject.of(
+                                Json.of(
+                                        "spec",
+                                        Json.of("holderIdentity", holder, "renewTime", time))));
         return watched.renewed(lease, Instant.ofEpochSecond(100), Instant.ofEpochSecond(110));
     }
 

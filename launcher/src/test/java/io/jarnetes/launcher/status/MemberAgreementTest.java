@@ -1,18 +1,17 @@
 package io.jarnetes.launcher.status;
 
-import io.jarnetes.launcher.cluster.CommandLines;
-import io.jarnetes.launcher.cluster.EtcdProbe;
-import io.jarnetes.launcher.cluster.MemberAnswers;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.log.Log;
+import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.cluster.EtcdProbe;
+import io.jarnetes.launcher.cluster.MemberAnswers;
 import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.net.server.WebServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,8 +34,7 @@ class MemberAgreementTest {
                 WebServer second = member(cluster, id, compacted, hash);
                 ApiProbe one = EtcdProbe.probe("http://127.0.0.1:" + first.port(), null);
                 ApiProbe two = EtcdProbe.probe("http://127.0.0.1:" + second.port(), null)) {
-            assertThat(
-                            MemberAgreement.conflict(List.of(ask(one), ask(two))).orElse(""))
+            assertThat(MemberAgreement.conflict(List.of(ask(one), ask(two))).orElse(""))
                     .isEqualTo(conflict);
         }
     }
@@ -57,11 +55,7 @@ class MemberAgreementTest {
                 new InetSocketAddress("127.0.0.1", 0),
                 () -> null,
                 Thread::startVirtualThread,
-                (request, response) ->
-                        response.sendText(
-                                200,
-                                "application/json",
-                                answer),
+                (request, response) -> response.sendText(200, "application/json", answer),
                 Log.none());
     }
 }

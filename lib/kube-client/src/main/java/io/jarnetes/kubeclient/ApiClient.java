@@ -150,11 +150,12 @@ public final class ApiClient implements AutoCloseable {
 
     /** The same client, which adds these headers to its requests, as for impersonation. */
     public ApiClient withHeaders(List<Map.Entry<String, String>> more) {
-        Login extended = () -> {
-            List<Map.Entry<String, String>> headers = login.headers();
-            headers.addAll(more);
-            return headers;
-        };
+        Login extended =
+                () -> {
+                    List<Map.Entry<String, String>> headers = login.headers();
+                    headers.addAll(more);
+                    return headers;
+                };
         return new ApiClient(http, extended, userAgent, timeout, metrics, Use.DERIVED);
     }
 

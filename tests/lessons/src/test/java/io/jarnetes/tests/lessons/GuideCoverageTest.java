@@ -17,7 +17,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Every block of the replayed guides is run by {@link GuidePlayTest} or by another test. */
 class GuideCoverageTest {
 
-    static final List<Guide> GUIDES = List.of(Guide.README, Guide.RUNNING, Guide.INSTALL, Guide.FAULTS, Guide.TROUBLESHOOTING);
+    static final List<Guide> GUIDES =
+            List.of(
+                    Guide.README,
+                    Guide.RUNNING,
+                    Guide.INSTALL,
+                    Guide.FAULTS,
+                    Guide.TROUBLESHOOTING);
 
     /** Commands that need Docker or take long, each with the test that runs it. */
     static final Map<String, Path> TESTED_ELSEWHERE =

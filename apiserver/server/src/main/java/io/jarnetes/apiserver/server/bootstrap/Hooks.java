@@ -1,14 +1,14 @@
 package io.jarnetes.apiserver.server.bootstrap;
 
-import org.jspecify.annotations.Nullable;
-import io.jarnetes.kubemodel.Trees;
-import tools.jackson.databind.node.ObjectNode;
 import io.jarnetes.apiserver.server.health.HealthCheck;
+import io.jarnetes.kubemodel.Trees;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Upstream's post-start hooks by name, in upstream's order: what must have happened before the

@@ -1,16 +1,16 @@
 package io.jarnetes.apiserver.server.bootstrap;
 
-import java.util.regex.Pattern;
-import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.informers.Informer;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.DeleteOptions;
 import io.jarnetes.apiserver.server.registry.RequestContext;
+import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -32,7 +32,8 @@ final class RbacBootstrap {
                     "RoleBinding", "rolebindings");
 
     private static final Pattern OF_COMPONENTS =
-            Pattern.compile("system:(controller:.*|kube-controller-manager|(kube|volume)-scheduler)");
+            Pattern.compile(
+                    "system:(controller:.*|kube-controller-manager|(kube|volume)-scheduler)");
 
     private final Seeder seeder;
 

@@ -1,10 +1,10 @@
 package io.jarnetes.apiserver.server.routes;
 
-import io.jarnetes.apiserver.server.http.answers.Answers;
 import io.jarnetes.apiserver.server.bootstrap.Hooks;
 import io.jarnetes.apiserver.server.health.EtcdProbes;
 import io.jarnetes.apiserver.server.health.HealthCheck;
 import io.jarnetes.apiserver.server.health.HealthHandler;
+import io.jarnetes.apiserver.server.http.answers.Answers;
 import io.jarnetes.apiserver.server.http.answers.PathMux;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.base.log.Log;
@@ -75,10 +75,12 @@ public final class HealthPaths {
         handle(mux, "healthz", healthy);
         handle(mux, "livez", live);
         handle(mux, "readyz", ready);
-        mux.handle(DAMAGE, (request, response) -> {
-            Answers.onlyGet(request);
-            Answers.json(response, 200, Answers.tree(hooks.damage(), false));
-        });
+        mux.handle(
+                DAMAGE,
+                (request, response) -> {
+                    Answers.onlyGet(request);
+                    Answers.json(response, 200, Answers.tree(hooks.damage(), false));
+                });
     }
 
     private void handle(PathMux mux, String name, List<HealthCheck> checks) {

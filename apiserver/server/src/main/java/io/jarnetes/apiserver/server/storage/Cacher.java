@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.storage;
 
-import java.util.ArrayList;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdFeed;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdKv;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
@@ -8,6 +7,7 @@ import io.jarnetes.base.BargingLock;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -427,10 +427,13 @@ final class Cacher implements EtcdFeed.Sink {
     List<String> unreadable(int most) {
         List<String> errors = new ArrayList<>();
         lock.get(contents::broken)
-                .visit(prefix, EtcdKv.prefixEnd(prefix), each -> {
-                    errors.add(String.valueOf(each.why().getMessage()));
-                    return errors.size() < most;
-                });
+                .visit(
+                        prefix,
+                        EtcdKv.prefixEnd(prefix),
+                        each -> {
+                            errors.add(String.valueOf(each.why().getMessage()));
+                            return errors.size() < most;
+                        });
         return errors;
     }
 

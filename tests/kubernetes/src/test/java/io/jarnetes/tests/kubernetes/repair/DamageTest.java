@@ -1,5 +1,7 @@
 package io.jarnetes.tests.kubernetes.repair;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.tests.support.Sample;
 import java.io.IOException;
@@ -19,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Does each kind of damage in {@code damage.txt} to a cluster of its own, and repairs it with the
@@ -32,7 +33,8 @@ class DamageTest {
     private static final int SIDE_BY_SIDE = 6;
 
     private static final int PAIRS = 16;
-    private static final String OLD_OBJECTS = "kubectl get deployment/old secret/old -o 'jsonpath={..uid} {..data}'";
+    private static final String OLD_OBJECTS =
+            "kubectl get deployment/old secret/old -o 'jsonpath={..uid} {..data}'";
 
     @TempDir static Path home;
 
@@ -47,15 +49,27 @@ class DamageTest {
         List<Damage> all = Damage.all();
         List<Case> singles = new ArrayList<>();
         for (Damage damage : all) {
-            singles.add(new Case(damage.name() + ", running", damage.flags(), (lab, old) -> single(lab, old, damage, false)));
-            singles.add(new Case(damage.name() + ", restarted", damage.flags(), (lab, old) -> single(lab, old, damage, true)));
+            singles.add(
+                    new Case(
+                            damage.name() + ", running",
+                            damage.flags(),
+                            (lab, old) -> single(lab, old, damage, false)));
+            singles.add(
+                    new Case(
+                            damage.name() + ", restarted",
+                            damage.flags(),
+                            (lab, old) -> single(lab, old, damage, true)));
         }
         Stream<Case> pairs = IntStream.range(0, PAIRS).mapToObj(seed -> pair(all, seed));
         String wanted = System.getProperty("damage");
         Stream<Case> cases =
                 wanted == null
-                        ? Stream.concat(Sample.of("damage", 3, singles.stream()), Sample.of("pairs of damage", 1, pairs))
-                        : Stream.concat(singles.stream(), pairs).filter(each -> Pattern.compile(wanted).matcher(each.name()).find());
+                        ? Stream.concat(
+                                Sample.of("damage", 3, singles.stream()),
+                                Sample.of("pairs of damage", 1, pairs))
+                        : Stream.concat(singles.stream(), pairs)
+                                .filter(each ->
+                                        Pattern.compile(wanted).matcher(each.name()).find());
         List<DynamicTest> results = new ArrayList<>();
         try (ExecutorService threads = Executors.newFixedThreadPool(SIDE_BY_SIDE)) {
             for (Case each : cases.toList()) {
@@ -68,7 +82,7 @@ class DamageTest {
 
     private static String play(Case each) throws IOException {
         Lab lab = new Lab(home, each.flags());
-        long t0 = System.nanoTime(); //DEBUG
+        long t0 = System.nanoTime(); // DEBUG
         try {
             lab.start();
             lab.connect();
@@ -76,17 +90,31 @@ class DamageTest {
             deploy(lab, "old");
             lab.until("the new cluster is healthy", () -> lab.findings().isEmpty());
             each.steps().play(lab, lab.type(OLD_OBJECTS));
-            System.out.println("@@PASS " + each.name() + " " + (System.nanoTime() - t0) / 1_000_000_000 + "s\n" + lab); //DEBUG
+            System.out.println(
+                    "@@PASS "
+                            + each.name()
+                            + " "
+                            + (System.nanoTime() - t0) / 1_000_000_000
+                            + "s\n"
+                            + lab); // DEBUG
             return each.name();
         } catch (Exception | AssertionError e) {
-            System.out.println("@@FAIL " + each.name() + " " + e + (e instanceof Exception ? Arrays.toString(e.getStackTrace()) : "")); //DEBUG
+            System.out.println(
+                    "@@FAIL "
+                            + each.name()
+                            + " "
+                            + e
+                            + (e instanceof Exception
+                                    ? Arrays.toString(e.getStackTrace())
+                                    : "")); // DEBUG
             throw new AssertionError(each.name(), e);
         } finally {
             lab.delete();
         }
     }
 
-    private static void single(Lab lab, String oldObjects, Damage damage, boolean restart) throws Exception {
+    private static void single(Lab lab, String oldObjects, Damage damage, boolean restart)
+            throws Exception {
         for (String command : damage.commands()) {
             lab.type(command);
         }
@@ -96,9 +124,15 @@ class DamageTest {
         String expected = damage.finding(restart);
         if (expected.equals(Damage.NOTHING)) {
             assertThat(lab.upSays("Cause: ")).as("%s", lab).isFalse();
-            lab.until("status says " + damage.field("says"), () -> lab.findings().isEmpty() && lab.status().toString().contains(damage.field("says")));
+            lab.until(
+                    "status says " + damage.field("says"),
+                    () ->
+                            lab.findings().isEmpty()
+                                    && lab.status().toString().contains(damage.field("says")));
         } else {
-            lab.until("status finds " + expected, () -> lab.findings().stream().limit(1).anyMatch(first -> is(first, expected)));
+            lab.until(
+                    "status finds " + expected,
+                    () -> lab.findings().stream().limit(1).anyMatch(first -> is(first, expected)));
             assertThat(lab.status().toString()).contains(damage.field("says"));
             for (JsonNode finding : Trees.items(lab.status(), "findings")) {
                 if (is(finding, expected)) {
@@ -118,16 +152,26 @@ class DamageTest {
     }
 
     private static boolean is(JsonNode finding, String expected) {
-        return (Trees.text(finding, "kind") + " " + Trees.text(finding, "cause")).matches(expected + ".*");
+        return (Trees.text(finding, "kind") + " " + Trees.text(finding, "cause"))
+                .matches(expected + ".*");
     }
 
     private static Case pair(List<Damage> all, int seed) {
         List<Damage> fitting =
                 all.stream()
-                        .filter(each -> !each.flags().contains("--members=1") && !each.finding(false).equals(Damage.NOTHING))
+                        .filter(each ->
+                                !each.flags().contains("--members=1")
+                                        && !each.finding(false).equals(Damage.NOTHING))
                         .toList();
         // In the table's order, so that the first damage seldom prevents the second.
-        List<Damage> two = new SplittableRandom(seed).ints(0, fitting.size()).distinct().limit(2).sorted().mapToObj(fitting::get).toList();
+        List<Damage> two =
+                new SplittableRandom(seed)
+                        .ints(0, fitting.size())
+                        .distinct()
+                        .limit(2)
+                        .sorted()
+                        .mapToObj(fitting::get)
+                        .toList();
         return new Case(
                 "pair %d: %s + %s".formatted(seed, two.getFirst().name(), two.getLast().name()),
                 two.stream().flatMap(each -> each.flags().stream()).toList(),
@@ -144,13 +188,15 @@ class DamageTest {
         if (restart) {
             lab.restart();
         }
-        lab.until("status is content", () -> {
-            List<JsonNode> findings = lab.findings();
-            if (!findings.isEmpty()) {
-                attemptAll(lab, Trees.texts(findings.getFirst(), "commands"));
-            }
-            return findings.isEmpty();
-        });
+        lab.until(
+                "status is content",
+                () -> {
+                    List<JsonNode> findings = lab.findings();
+                    if (!findings.isEmpty()) {
+                        attemptAll(lab, Trees.texts(findings.getFirst(), "commands"));
+                    }
+                    return findings.isEmpty();
+                });
         lab.connect();
         deploy(lab, "new");
     }
@@ -166,7 +212,12 @@ class DamageTest {
 
     private static void deploy(Lab lab, String name) throws Exception {
         // A request may be lost in an election.
-        lab.until("it is created", () -> lab.attempt("kubectl create deployment " + name + " --image=web").output().matches("(?s).*(created|already exists).*"));
+        lab.until(
+                "it is created",
+                () ->
+                        lab.attempt("kubectl create deployment " + name + " --image=web")
+                                .output()
+                                .matches("(?s).*(created|already exists).*"));
         String wait = "kubectl wait --for=condition=Available --timeout=10s deployment/" + name;
         lab.until("the Deployment is ready", () -> lab.attempt(wait).status() == 0);
     }

@@ -1,5 +1,7 @@
 package io.jarnetes.tests.kubernetes.repair;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.kubemodel.Json;
@@ -30,7 +32,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A cluster and a student's shell. Our own commands, {@code up} too, run in this process, which
@@ -55,7 +56,12 @@ final class Lab {
     Lab(Path home, List<String> more) throws IOException {
         // The space shows whether the commands are quoted.
         dir = Files.createTempDirectory(home, "lab ").resolve("data");
-        flags.addAll(List.of("--data-dir=" + dir, "--ephemeral-ports", "--members=1", "--etcd-arg=unsafe-no-fsync"));
+        flags.addAll(
+                List.of(
+                        "--data-dir=" + dir,
+                        "--ephemeral-ports",
+                        "--members=1",
+                        "--etcd-arg=unsafe-no-fsync"));
         flags.addAll(more);
         own.put("D", dir.toString());
         own.put("PORT", String.valueOf(TestPorts.take(1).getFirst()));
@@ -70,7 +76,9 @@ final class Lab {
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
         stop = new CompletableFuture<>();
         Invocation invocation = new Invocation(flags, Map.of(), out, out, stop);
-        ended = CompletableFuture.runAsync(() -> up(invocation), task -> Thread.ofPlatform().start(task));
+        ended =
+                CompletableFuture.runAsync(
+                        () -> up(invocation), task -> Thread.ofPlatform().start(task));
         until("up is ready or names a cause", () -> upSays("ready in ") || upSays("Cause: "));
     }
 
@@ -100,14 +108,20 @@ final class Lab {
     String type(String line) throws Exception {
         List<Tools.Result> tries = new ArrayList<>();
         // etcd changes its members only once they have been connected for five seconds.
-        until(line, () -> tries.add(attempt(line)) && !tries.getLast().output().contains("unhealthy cluster"));
+        until(
+                line,
+                () ->
+                        tries.add(attempt(line))
+                                && !tries.getLast().output().contains("unhealthy cluster"));
         assertThat(tries.getLast().status()).as("%s", this).isZero();
         return tries.getLast().output();
     }
 
     Tools.Result attempt(String line) throws Exception {
         if (line.matches("(kubectl|jarnetes etcdctl) .*")) {
-            assertThat(env).as("the variables for %s", line).containsKeys("KUBECONFIG", "ETCDCTL_ENDPOINTS");
+            assertThat(env)
+                    .as("the variables for %s", line)
+                    .containsKeys("KUBECONFIG", "ETCDCTL_ENDPOINTS");
         }
         Matcher eval = EVAL.matcher(line);
         if (eval.matches()) {
@@ -128,7 +142,8 @@ final class Lab {
         String[] words = Tools.of(env).ok("printf '%s\\n' " + line).lines().toArray(String[]::new);
         Program program = Objects.requireNonNull(Programs.all().get(words[1])).get();
         try {
-            Commands.Result result = Commands.run(program, env, Arrays.copyOfRange(words, 2, words.length));
+            Commands.Result result =
+                    Commands.run(program, env, Arrays.copyOfRange(words, 2, words.length));
             return new Tools.Result(result.output(), result.status());
         } catch (RuntimeException e) {
             return new Tools.Result(e + "\n", 1);
@@ -137,7 +152,8 @@ final class Lab {
 
     /** Those of {@code status}, whose exit status must agree with them. */
     List<JsonNode> findings() throws Exception {
-        Commands.Result result = Commands.run(new StatusCommand(), "--data-dir=" + dir, "-o", "json");
+        Commands.Result result =
+                Commands.run(new StatusCommand(), "--data-dir=" + dir, "-o", "json");
         status = Json.parse(result.output());
         List<JsonNode> findings = Trees.items(status, "findings");
         assertThat(result.status()).as("%s", this).isEqualTo(findings.isEmpty() ? 0 : 1);
@@ -166,7 +182,9 @@ final class Lab {
 
     @Override
     public String toString() {
-        return "%sstatus: %s\nup: %s".formatted(history, status.path("findings"), printed.toString(StandardCharsets.UTF_8));
+        return "%sstatus: %s\nup: %s"
+                .formatted(
+                        history, status.path("findings"), printed.toString(StandardCharsets.UTF_8));
     }
 
     private void stopUp() {

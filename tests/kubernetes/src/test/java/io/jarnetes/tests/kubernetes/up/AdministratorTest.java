@@ -271,7 +271,11 @@ class AdministratorTest {
                 "cd %s && rm -r etcd-3 && etcdutl snapshot restore ../plain.db --data-dir=etcd-3"
                         .formatted(data));
         Commands.Result status = run(new StatusCommand());
-        assertThat(status.output()).contains("not one cluster", "the folder of etcd-3 was replaced", "jarnetes snapshot restore rescue-");
+        assertThat(status.output())
+                .contains(
+                        "not one cluster",
+                        "the folder of etcd-3 was replaced",
+                        "jarnetes snapshot restore rescue-");
         assertThat(status.status()).isOne();
         run(new MemberCommand(), "stop", "3");
         assertThatThrownBy(() -> run(new MemberCommand(), "start", "3"))

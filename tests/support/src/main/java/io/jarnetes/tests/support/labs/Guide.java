@@ -19,7 +19,8 @@ public record Guide(Path file) {
     public static final Guide RUNNING = new Guide(Checkout.path("docs/guide/running.md"));
     public static final Guide INSTALL = new Guide(Checkout.path("docs/guide/install.md"));
     public static final Guide FAULTS = new Guide(Checkout.path("docs/guide/faults.md"));
-    public static final Guide TROUBLESHOOTING = new Guide(Checkout.path("docs/guide/troubleshooting.md"));
+    public static final Guide TROUBLESHOOTING =
+            new Guide(Checkout.path("docs/guide/troubleshooting.md"));
 
     private static final String GAP = "...";
 
