@@ -201,8 +201,11 @@ public record Ports(int apiserver, List<MemberSlot> members, int controllerManag
             List<MemberSlot> slots = new ArrayList<>();
             for (MemberSlot slot : kept) {
                 int client = askedClient(options, slot.number());
-                if (!options.etcdClientPorts().isEmpty()
-                        && slot.number() > options.etcdClientPorts().size()) {
+                boolean added =
+                        !options.etcdClientPorts().isEmpty()
+                                && slot.number() > options.etcdClientPorts().size();
+                // `member add` may have made the flag's port a peer port, which can't move.
+                if (added || (taken.contains(client) && MemberFile.exists(options.dataDir()))) {
                     client =
                             check && slot.isMember()
                                     ? firstFree(

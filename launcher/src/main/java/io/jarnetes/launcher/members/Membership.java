@@ -341,6 +341,10 @@ final class Membership {
     synchronized void ended(String name) {
         listening.remove(name);
         lines.slot(name).map(lines::member).ifPresent(oneCluster::ended);
+        // A replacement may have been added while this member still had its port.
+        if (!lines.isMember(name)) {
+            recordUnstarted(advice());
+        }
     }
 
     /** Whether a member still runs at the peer port that it had before an update. */

@@ -10,6 +10,7 @@ import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.MemberFile;
 import io.jarnetes.launcher.directory.MemberList;
+import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.os.Folders;
@@ -188,6 +189,13 @@ class MembershipTest {
                 .singleElement()
                 .asString()
                 .contains("keeps its port", "member update 1 ", url);
+    }
+
+    @Test
+    void aPeerUrlOnAUsualClientPortDoesNotPreventTheNextStart() throws IOException {
+        List<MemberSlot> slots = List.of(new MemberSlot(2, 32379, 22379, MemberSlot.Role.VOTER));
+        MemberFile.write(dir, slots);
+        assertThat(Ports.plan(UpOptions.usual(dir), slots).members()).isEqualTo(slots);
     }
 
     @Test

@@ -8,15 +8,20 @@ import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.cli.MemberCommand;
 import io.jarnetes.launcher.cli.SnapshotCommand;
 import io.jarnetes.launcher.cli.StatusCommand;
+import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.tests.support.Tools;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -132,6 +137,24 @@ final class MemberLab implements AutoCloseable {
             } else {
                 tools().ok(command);
             }
+        }
+    }
+
+    void awaitConsole(String route, String text) throws IOException {
+        URI url =
+                URI.create(Files.readString(data.resolve("console.url")).strip())
+                        .resolve("/api/" + route);
+        Map<String, String> login =
+                Map.of(
+                        "Authorization",
+                        "Bearer " + Files.readString(data.resolve("console.token")).strip());
+        try (UrlClient client = new UrlClient(null)) {
+            Eventually.until(
+                    text,
+                    () ->
+                            client.send("GET", url, login, new byte[0], Duration.ofMinutes(1))
+                                    .text(StandardCharsets.UTF_8)
+                                    .contains(text));
         }
     }
 

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import io.jarnetes.launcher.cli.LogsCommand;
 import io.jarnetes.launcher.cli.SnapshotCommand;
 import io.jarnetes.launcher.cli.UpCommand;
+import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.snapshot.SnapshotFile;
 import io.jarnetes.os.Folders;
+import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Sample;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,8 +99,9 @@ class MembersTest {
         lab.expect("etcd-1", "etcd-2", "etcd-3");
     }
 
-    /** The API server runs throughout, although its only first member leaves. */
+    /** The API server and the console go on, although the only member that they knew leaves. */
     private static void growAndShrink(MemberLab lab) throws Exception {
+        lab.awaitConsole("state", "\"status\":\"ok\"");
         for (String name : List.of("etcd-2", "etcd-3", "etcd-5", "etcd-9")) {
             lab.add(name, "");
             assertThat(lab.member("start", name)).contains(lab.listed(name, 4));
@@ -111,6 +114,8 @@ class MembersTest {
             lab.write();
         }
         lab.expect("etcd-5");
+        lab.awaitConsole("raft", "\"leader\":\"etcd-5\",\"quorum\":true,\"majority\":1");
+        lab.awaitConsole("state", "\"status\":\"ok\"");
         assertThat(lab.run(new LogsCommand(), "etcd")).contains("etcd-9 | ");
         assertThat(lab.run(new LogsCommand(), "kube-apiserver"))
                 .containsOnlyOnce("Serving securely");
@@ -128,7 +133,10 @@ class MembersTest {
         lab.crash();
         lab.await("member start etcd-2");
         assertThat(lab.run(new SnapshotCommand(), "save")).contains("saved revision");
+        lab.member("slow", "etcd-1");
         lab.followAdvice("infra2", "names etcd's members etcd-N");
+        Eventually.until(
+                "a WAL that is still empty", () -> MemberData.exists(lab.data().resolve("etcd-2")));
         lab.crash();
         lab.expect("etcd-1", "etcd-2");
     }
