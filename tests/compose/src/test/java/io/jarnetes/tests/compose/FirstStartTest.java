@@ -138,10 +138,12 @@ class FirstStartTest {
                 "; jarnetes snapshot save first; k delete configmap kept; jarnetes snapshot restore first";
         student.ok(TOOLS + "bash -ec '" + COURSES_BACKUP + andBack + "'");
         String keys = variables + "etcdctl get /registry/configmaps/default --prefix --keys-only";
+        student.ok(variables + "etcdctl user add root:pw && etcdctl user grant-role root root && etcdctl auth enable");
         student.ok("docker compose down");
         // The lab's own folder has the same data, and builds nothing again.
-        assertThat(in("compose/06-all-in-one", "docker compose up -d --wait"))
+        assertThat(in("compose/06-all-in-one", "docker compose up -d"))
                 .doesNotContain("naming to");
+        repairFromTheToolsShell();
         assertThat(student.ok(keys)).contains("/kept");
         student.ok("docker compose down --volumes");
         student.ok(
@@ -160,6 +162,19 @@ class FirstStartTest {
         String other = student.ok("docker create --network=none jarnetes").strip();
         student.startOver();
         assertThat(student.ok("docker rm " + other)).as("not a lab's").contains(other);
+    }
+
+    /** etcd's authentication locks the API server out. */
+    private static void repairFromTheToolsShell() {
+        assertThat(student.until("docker logs jarnetes", "after the repair"))
+                .contains("auth disable", "docker compose run --rm tools");
+        student.ok("! docker exec jarnetes /opt/lab/health");
+        assertThat(student.ok(TOOLS + "bash -c 'console && ! jarnetes status'"))
+                .contains("token=", "auth disable");
+        student.ok(
+                TOOLS
+                        + "bash -ec 'eval \"$(jarnetes env --allow-unready)\"; jarnetes member restart node;"
+                        + " etcdctl --user root:pw auth disable; jarnetes env --wait 120'");
     }
 
     @Test
