@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.keys;
 
+import java.util.concurrent.locks.LockSupport;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
@@ -32,6 +33,8 @@ public final class UnreadableValues implements AutoCloseable {
     private static final String SECRETS = ROOT + "secrets/";
     private static final int PAGE_VALUES = 50;
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
+    private static final Duration START_LIMIT = Duration.ofSeconds(15);
+    private static final long LOOK_NANOS = 200_000_000;
 
     private final EncryptionFiles files;
     private final Encryption encryption;
@@ -63,6 +66,14 @@ public final class UnreadableValues implements AutoCloseable {
         } catch (UserException | TlsException | IllegalStateException e) {
             close();
             throw new IOException(Sentence.of(e), e);
+        }
+    }
+
+    /** Gives an etcd that has just been restarted the time to elect a leader. */
+    void awaitEtcd() {
+        long end = System.nanoTime() + Load.stretch(START_LIMIT).toNanos();
+        while (members.stream().noneMatch(member -> member.get("/health?exclude=NOSPACE").isPresent()) && System.nanoTime() - end < 0) {
+            LockSupport.parkNanos(LOOK_NANOS);
         }
     }
 

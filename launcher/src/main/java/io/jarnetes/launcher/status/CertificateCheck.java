@@ -34,7 +34,7 @@ final class CertificateCheck {
                                 : "");
         Cures cures = new Cures(dir);
         return List.of(
-                new Finding(
+                EncryptionCheck.withLostKeys(dir, new Finding(
                         "certificate",
                         cause,
                         shown.stream()
@@ -44,7 +44,7 @@ final class CertificateCheck {
                                 .toList(),
                         List.of(
                                 cures.jarnetes("pki", "repair"),
-                                cures.jarnetes("member", "restart"))));
+                                cures.jarnetes("member", "restart")))));
     }
 
     private static String effect(String owner) {

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.status;
 
+import java.util.stream.Stream;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.keys.ClusterPki;
@@ -17,6 +18,7 @@ final class EncryptionCheck {
     private static final String KIND = "encryption";
     private static final String REQUESTS_FAIL =
             "requests for these objects and their lists fail, at the latest after a restart";
+    private static final String DELETION = "otherwise the repair deletes them; if kubectl can still read them, save them first";
 
     private final Path dir;
     private final EncryptionFiles files;
@@ -55,13 +57,24 @@ final class EncryptionCheck {
             return new Finding(
                     KIND, fault, List.of(effect + "; correct your file first"), List.of(restart()));
         }
-        return new Finding(
-                KIND,
-                fault,
-                files.keys().isEmpty()
-                        ? List.of(effect, unrecoverable("stored Secrets"))
-                        : List.of(effect),
-                List.of(cures.jarnetes("pki", "repair"), restart()));
+        return withLostKeys(dir, new Finding(KIND, fault, List.of(effect), List.of(cures.jarnetes("pki", "repair"), restart())));
+    }
+
+    /** Completes a repair of files if no encryption key is left, as after deleting {@code pki}. */
+    static Finding withLostKeys(Path dir, Finding finding) {
+        EncryptionFiles files = EncryptionFiles.of(dir);
+        if (!files.inUse().equals(files.usual()) || !files.keys().isEmpty() || EncryptionFiles.fault(files.usual()).isEmpty()) {
+            return finding;
+        }
+        EncryptionCheck check = new EncryptionCheck(dir, files);
+        Stream<String> loss = Stream.of(check.unrecoverable("encrypted Secrets"), DELETION);
+        return new Finding(finding.kind(), finding.cause(),
+                Stream.concat(finding.effects().stream(), loss).toList(),
+                Stream.concat(finding.commands().stream(), check.deletion().stream()).toList());
+    }
+
+    private List<String> deletion() {
+        return List.of(cures.jarnetes("pki", "repair", "--delete-unreadable"), restart());
     }
 
     private Optional<Finding> storedValues(boolean suspected) {
@@ -100,10 +113,8 @@ final class EncryptionCheck {
                                 List.of(
                                         REQUESTS_FAIL,
                                         unrecoverable("these Secrets or other objects"),
-                                        "otherwise the repair deletes them, and you must create them again"),
-                                List.of(
-                                        cures.jarnetes("pki", "repair", "--delete-unreadable"),
-                                        restart())));
+                                        DELETION),
+                                deletion()));
     }
 
     private String cause(List<UnreadableValues.Item> items) {
