@@ -48,3 +48,24 @@ corrupt() {
 spoil() {
   head -c 40000 /dev/zero | tr '\0' x | dd of="$1" conv=notrunc status=none
 }
+
+# expire NAME CA: signs a certificate in pki again, so that it has ended yesterday
+expire() {
+  openssl x509 -in "$D/pki/$1.crt" -CA "$D/pki/$2.crt" -CAkey "$D/pki/$2.key" -set_serial 7 \
+    -days -1 -out "$D/expired" && mv "$D/expired" "$D/pki/$1.crt"
+}
+
+# Waits for the last write of a first start, which gives the administrator an RSA key.
+pki_settled() {
+  for _ in {1..300}; do
+    grep -qE 'client-key-data: .{1000}' "$D/pki/admin.kubeconfig" && return
+    sleep 0.2
+  done
+}
+
+# encrypt RESOURCES PROVIDER KEY_NAME: leaves this one key, without identity
+encrypt() {
+  echo "{apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration, resources: [{
+    resources: [$1], providers: [{$2: {keys: [{name: $3, secret: '$(openssl rand -base64 32)'}]}}]}]}" \
+    > "$D/pki/encryption-config.yaml"
+}

@@ -66,7 +66,9 @@ public final class KeyRepair {
     private void repairValues(boolean deleteLost) {
         List<UnreadableValues.Item> all = List.of();
         try (UnreadableValues values = new UnreadableValues(cluster, files)) {
-            if (deleteLost) { values.awaitEtcd(); }
+            if (deleteLost) {
+                values.awaitEtcd();
+            }
             all = values.find();
             rewrite(values, all.stream().filter(item -> !item.isLost()).toList());
             List<UnreadableValues.Item> lost =

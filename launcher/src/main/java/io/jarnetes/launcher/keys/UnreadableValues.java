@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.keys;
 
-import java.util.concurrent.locks.LockSupport;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
@@ -23,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -72,7 +72,9 @@ public final class UnreadableValues implements AutoCloseable {
     /** Gives an etcd that has just been restarted the time to elect a leader. */
     void awaitEtcd() {
         long end = System.nanoTime() + Load.stretch(START_LIMIT).toNanos();
-        while (members.stream().noneMatch(member -> member.get("/health?exclude=NOSPACE").isPresent()) && System.nanoTime() - end < 0) {
+        while (members.stream()
+                        .noneMatch(member -> member.get("/health?exclude=NOSPACE").isPresent())
+                && System.nanoTime() - end < 0) {
             LockSupport.parkNanos(LOOK_NANOS);
         }
     }

@@ -34,17 +34,20 @@ final class CertificateCheck {
                                 : "");
         Cures cures = new Cures(dir);
         return List.of(
-                EncryptionCheck.withLostKeys(dir, new Finding(
-                        "certificate",
-                        cause,
-                        shown.stream()
-                                .map(fault ->
-                                        effect(fault.owner()) + ", at the latest after a restart")
-                                .distinct()
-                                .toList(),
-                        List.of(
-                                cures.jarnetes("pki", "repair"),
-                                cures.jarnetes("member", "restart")))));
+                EncryptionCheck.withLostKeys(
+                        dir,
+                        new Finding(
+                                "certificate",
+                                cause,
+                                shown.stream()
+                                        .map(fault ->
+                                                effect(fault.owner())
+                                                        + ", at the latest after a restart")
+                                        .distinct()
+                                        .toList(),
+                                List.of(
+                                        cures.jarnetes("pki", "repair"),
+                                        cures.jarnetes("member", "restart")))));
     }
 
     private static String effect(String owner) {

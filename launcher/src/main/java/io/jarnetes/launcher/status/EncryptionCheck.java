@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.status;
 
-import java.util.stream.Stream;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.keys.ClusterPki;
@@ -11,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds an encryption configuration that is invalid, or that can't read what etcd holds. */
 final class EncryptionCheck {
@@ -18,7 +18,8 @@ final class EncryptionCheck {
     private static final String KIND = "encryption";
     private static final String REQUESTS_FAIL =
             "requests for these objects and their lists fail, at the latest after a restart";
-    private static final String DELETION = "otherwise the repair deletes them; if kubectl can still read them, save them first";
+    private static final String DELETION =
+            "otherwise the repair deletes them; if kubectl can still read them, save them first";
 
     private final Path dir;
     private final EncryptionFiles files;
@@ -31,13 +32,15 @@ final class EncryptionCheck {
     }
 
     /**
-     * @param suspected whether the API server says that it can't decrypt something
+     * @param errors the API server's, for values that it can't read. With AES-CBC, a wrong key
+     *     sometimes shows only as a value that can't be decoded
      * @param healthy whether everything else works; if not, the file is validated in any case
      */
-    static List<Finding> findings(Path dir, boolean suspected, boolean healthy) {
+    static List<Finding> findings(Path dir, List<String> errors, boolean healthy) {
         Remembered remembered = Remembered.read(dir);
         EncryptionFiles files = new EncryptionFiles(dir, remembered);
-        boolean askEtcd = suspected || !files.isCheckedByApiServer();
+        boolean suspected = String.join("\n", errors).contains("unable to transform key");
+        boolean askEtcd = !errors.isEmpty() || !files.isCheckedByApiServer();
         boolean inOtherContainer =
                 !files.inUse().startsWith(dir) && remembered.process().elsewhere();
         if ((healthy && !askEtcd) || inOtherContainer) {
@@ -57,18 +60,28 @@ final class EncryptionCheck {
             return new Finding(
                     KIND, fault, List.of(effect + "; correct your file first"), List.of(restart()));
         }
-        return withLostKeys(dir, new Finding(KIND, fault, List.of(effect), List.of(cures.jarnetes("pki", "repair"), restart())));
+        return withLostKeys(
+                dir,
+                new Finding(
+                        KIND,
+                        fault,
+                        List.of(effect),
+                        List.of(cures.jarnetes("pki", "repair"), restart())));
     }
 
     /** Completes a repair of files if no encryption key is left, as after deleting {@code pki}. */
     static Finding withLostKeys(Path dir, Finding finding) {
         EncryptionFiles files = EncryptionFiles.of(dir);
-        if (!files.inUse().equals(files.usual()) || !files.keys().isEmpty() || EncryptionFiles.fault(files.usual()).isEmpty()) {
+        if (!files.inUse().equals(files.usual())
+                || !files.keys().isEmpty()
+                || EncryptionFiles.fault(files.usual()).isEmpty()) {
             return finding;
         }
         EncryptionCheck check = new EncryptionCheck(dir, files);
         Stream<String> loss = Stream.of(check.unrecoverable("encrypted Secrets"), DELETION);
-        return new Finding(finding.kind(), finding.cause(),
+        return new Finding(
+                finding.kind(),
+                finding.cause(),
                 Stream.concat(finding.effects().stream(), loss).toList(),
                 Stream.concat(finding.commands().stream(), check.deletion().stream()).toList());
     }

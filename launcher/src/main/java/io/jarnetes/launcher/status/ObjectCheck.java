@@ -26,12 +26,8 @@ record ObjectCheck(Evidence seen, Findings found) {
     private static final String AWAITED =
             ".*/(leases/kube-system/kube-(scheduler|controller-manager)|serviceaccounts/default/default|minions/node-\\d+)";
 
-    private List<String> errors() {
+    List<String> errors() {
         return Trees.texts(seen.survey().get(HealthPaths.DAMAGE).json(), "unreadable");
-    }
-
-    boolean cannotDecrypt() {
-        return String.join("\n", errors()).contains("unable to transform key");
     }
 
     void unreadable() {
