@@ -51,8 +51,9 @@ spoil() {
 
 # expire NAME CA: signs a certificate in pki again, so that it has ended yesterday
 expire() {
-  openssl x509 -in "$D/pki/$1.crt" -CA "$D/pki/$2.crt" -CAkey "$D/pki/$2.key" -set_serial 7 \
-    -days -1 -out "$D/expired" && mv "$D/expired" "$D/pki/$1.crt"
+  openssl x509 -x509toreq -copy_extensions copy -in "$D/pki/$1.crt" -key "$D/pki/$1.key" |
+    openssl x509 -req -copy_extensions copy -CA "$D/pki/$2.crt" -CAkey "$D/pki/$2.key" \
+      -set_serial 7 -days -1 -out "$D/expired" && mv "$D/expired" "$D/pki/$1.crt"
 }
 
 # Waits for the last write of a first start, which gives the administrator an RSA key.

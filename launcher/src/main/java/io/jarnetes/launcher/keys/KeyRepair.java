@@ -45,13 +45,12 @@ public final class KeyRepair {
         }
         cluster.repair(this::report);
         files.repairUsual(cluster.directory(), this::report);
-        if (!changed) {
-            out.accept("the keys, certificates and kubeconfigs need no repair");
-        }
         if (running) {
             repairValues(deleteLost);
         }
-        if (changed && running) {
+        if (!changed) {
+            out.accept("nothing was changed");
+        } else if (running) {
             List<String> restart = new ArrayList<>(List.of("member", "restart"));
             restart.addAll(DataDirectory.naming(dir));
             out.accept("to apply this, run `jarnetes " + ShellSyntax.current().line(restart) + "`");

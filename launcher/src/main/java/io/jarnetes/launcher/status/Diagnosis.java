@@ -77,7 +77,9 @@ public final class Diagnosis {
         ObjectCheck objects = new ObjectCheck(seen, found);
         for (Finding finding :
                 EncryptionCheck.findings(
-                        seen.cures().dir(), serves ? objects.errors() : List.of(), table().healthy())) {
+                        seen.cures().dir(),
+                        serves ? objects.errors() : List.of(),
+                        table().healthy())) {
             found.add(finding, true);
             found.explain("kube-apiserver");
         }

@@ -86,6 +86,14 @@ final class EncryptionCheck {
                 Stream.concat(finding.commands().stream(), check.deletion().stream()).toList());
     }
 
+    /** A running API server may still write with its old configuration. */
+    private List<String> rewriting() {
+        return List.of(
+                cures.jarnetes("member", "stop", "kube-apiserver"),
+                cures.jarnetes("pki", "repair"),
+                cures.jarnetes("member", "start", "kube-apiserver"));
+    }
+
     private List<String> deletion() {
         return List.of(cures.jarnetes("pki", "repair", "--delete-unreadable"), restart());
     }
@@ -119,7 +127,7 @@ final class EncryptionCheck {
                                 List.of(
                                         REQUESTS_FAIL,
                                         "nothing is lost: the repair stores them again with the present configuration"),
-                                List.of(cures.jarnetes("pki", "repair"), restart()))
+                                rewriting())
                         : new Finding(
                                 KIND,
                                 cause(lost),

@@ -120,7 +120,7 @@ class CredentialsTest {
                         "ca.key is missing");
         serversHave(pki, "new.example");
         assertThat(Commands.run(new PkiCommand(), "repair", "--data-dir=" + dir).output())
-                .contains("need no repair");
+                .contains("nothing was changed");
     }
 
     @Test
