@@ -19,6 +19,9 @@ final class LargeKeys {
     /** Deleting less than this share of the quota isn't worth the loss. */
     private static final double LEAST_SHARE = 0.02;
 
+    /** For each write, bbolt copies its last leaf, which may have this many large values. */
+    private static final int COPIED_VALUES = 4;
+
     private static final Pattern SPARE_OBJECT =
             Pattern.compile("/registry/(configmaps|secrets|events)/(?!kube-system/).*");
     private static final Pattern FOLDER = Pattern.compile("/?[\\w.][\\w.-]*/");
@@ -73,10 +76,9 @@ final class LargeKeys {
         return chosen;
     }
 
-    /** bbolt copies a value whenever a neighbour changes, and frees the old copy only later. */
     private static long needed(Map<List<String>, LongSummaryStatistics> sizes) {
         LongSummaryStatistics all = new LongSummaryStatistics();
         sizes.values().forEach(all::combine);
-        return all.getSum() + 2 * Math.max(0, all.getMax());
+        return all.getSum() + COPIED_VALUES * Math.max(0, all.getMax());
     }
 }

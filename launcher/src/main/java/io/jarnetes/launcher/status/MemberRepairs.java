@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.status;
 
 import io.jarnetes.launcher.ComponentStatus.State;
+import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.MemberAnswers;
 import io.jarnetes.launcher.directory.DataDirectory;
@@ -118,13 +119,22 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
                             "what was written after %s can't be recovered".formatted(source.get())),
                     List.of(cures().jarnetes("snapshot", "restore", source.get().toString())));
         }
-        List<String> commands = new ArrayList<>();
-        commands.add(
-                cures().jarnetes(
-                                Stream.concat(
-                                                Stream.of("member", "stop"),
-                                                lost.stream().map(MemberAnswers::name))
-                                        .toArray(String[]::new)));
+        return startOver(cause, lost);
+    }
+
+    /** A running {@code up} never begins an empty cluster in the place of one that it has seen. */
+    private Finding startOver(String cause, List<MemberAnswers> lost) {
+        String loss =
+                "the objects can't be recovered, unless you have a backup for `%s`"
+                        .formatted(cures().jarnetes("snapshot", "restore", "FILE"));
+        if (seen.survey().elsewhere()) {
+            return new Finding(
+                    "data-lost",
+                    cause,
+                    List.of(loss, "on the host, `docker compose down --volumes` starts a lab over"),
+                    List.of(cures().jarnetes("snapshot", "list")));
+        }
+        List<String> commands = new ArrayList<>(List.of(cures().jarnetes("stop")));
         for (MemberAnswers member : lost) {
             Path files = files(member);
             if (Files.exists(files)) {
@@ -132,14 +142,16 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
                 commands.add(ShellSyntax.current().move(files, cures().dir().resolve(aside)));
             }
         }
-        commands.add(cures().jarnetes("member", "restart"));
+        boolean usualPorts =
+                seen.survey().options().apiserverPort()
+                        == UpOptions.usual(cures().dir()).apiserverPort();
+        commands.add(cures().jarnetes("up", "--detach") + (usualPorts ? "" : " --ephemeral-ports"));
         return new Finding(
                 "data-lost",
                 cause,
                 List.of(
-                        "the objects can't be recovered, unless you have a backup for `%s`"
-                                .formatted(cures().jarnetes("snapshot", "restore", "FILE")),
-                        "the commands below start over with an empty cluster"),
+                        loss,
+                        "the commands below start an empty cluster; add your own flags to the last"),
                 commands);
     }
 

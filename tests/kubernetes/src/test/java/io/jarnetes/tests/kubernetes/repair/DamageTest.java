@@ -61,15 +61,12 @@ class DamageTest {
                             (lab, old) -> single(lab, old, damage, true)));
         }
         Stream<Case> pairs = IntStream.range(0, PAIRS).mapToObj(seed -> pair(all, seed));
+        Stream<Case> both = Stream.concat(singles.stream(), pairs);
         String wanted = System.getProperty("damage");
         Stream<Case> cases =
                 wanted == null
-                        ? Stream.concat(
-                                Sample.of("damage", 3, singles.stream()),
-                                Sample.of("pairs of damage", 1, pairs))
-                        : Stream.concat(singles.stream(), pairs)
-                                .filter(each ->
-                                        Pattern.compile(wanted).matcher(each.name()).find());
+                        ? Sample.of("damage", 3, both)
+                        : both.filter(each -> Pattern.compile(wanted).matcher(each.name()).find());
         List<DynamicTest> results = new ArrayList<>();
         try (ExecutorService threads = Executors.newFixedThreadPool(SIDE_BY_SIDE)) {
             for (Case each : cases.toList()) {

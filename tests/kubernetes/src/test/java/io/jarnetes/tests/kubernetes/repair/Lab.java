@@ -139,6 +139,15 @@ final class Lab {
     }
 
     private Tools.Result ours(String line) throws Exception {
+        // These two work with processes, and the cluster's is this one.
+        if (line.startsWith("jarnetes stop ")) {
+            stopUp();
+            return new Tools.Result("", 0);
+        }
+        if (line.startsWith("jarnetes up ")) {
+            start();
+            return new Tools.Result("", 0);
+        }
         String[] words = Tools.of(env).ok("printf '%s\\n' " + line).lines().toArray(String[]::new);
         Program program = Objects.requireNonNull(Programs.all().get(words[1])).get();
         try {
