@@ -38,14 +38,15 @@ public final class ControlPlane implements AutoCloseable {
     /**
      * Starts everything and waits until it is ready.
      *
-     * @throws UserException with the cause if the caller can correct the problem. Then nothing
-     *     is left running, and a first start leaves no incomplete files
+     * @throws UserException with the cause if the caller can correct the problem. Then nothing is
+     *     left running, and a first start leaves no incomplete files
      */
     public static ControlPlane start(UpOptions options, Progress progress) {
         boolean inLab = LabContainer.isIndicatedBy(System.getenv());
         return new ControlPlane(
                 RunningCluster.start(
                         options,
+                        false,
                         Programs.all(),
                         inLab,
                         null,

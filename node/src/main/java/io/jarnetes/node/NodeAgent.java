@@ -37,7 +37,12 @@ final class NodeAgent implements AutoCloseable {
     /** Faster attempts would only slow an API server that is starting. */
     private static final Duration RETRY = Duration.ofMillis(200);
 
+    /** The key in the queue that stands for all mirror Pods. */
+    private static final String MIRRORS = "";
+
     private final SimulatedNode node;
+    private final @Nullable ControlPlaneNode controlPlane;
+    private final @Nullable MirrorPods mirrors;
 
     private final Clock clock;
     private final Clock monotonic;
@@ -112,7 +117,13 @@ final class NodeAgent implements AutoCloseable {
                         log,
                         supervisor);
         this.admission = new PodAdmission(pods, checks, () -> new Node(nodeStatus.read()));
-        this.logs = new NodeLogs(node.name(), client, pods, checks, clock);
+        this.controlPlane = node.controlPlane();
+        this.mirrors =
+                controlPlane == null
+                        ? null
+                        : new MirrorPods(
+                                controlPlane.source(), client, pods, events, addresses.node());
+        this.logs = new NodeLogs(node.name(), client, pods, checks, clock, controlPlane);
         logServer.add(logs);
         this.loop =
                 new ReconcileLoop<>(
@@ -142,6 +153,9 @@ final class NodeAgent implements AutoCloseable {
             pods.handle(new PodHandler());
             pods.start();
             loop.start();
+            if (mirrors != null) {
+                loop.add(MIRRORS);
+            }
             tasks.end();
             nodeStatus.keep();
         } catch (InterruptedException | StoppedException e) {
@@ -170,6 +184,9 @@ final class NodeAgent implements AutoCloseable {
         object.withObjectProperty("spec").withArrayProperty("podCIDRs").add(addresses.podCidr());
         object.set("status", nodeStatus.ready(clock.instant()));
         try {
+            if (controlPlane != null && client.find(Resource.NODES, "", node.name()).isEmpty()) {
+                return controlPlane.register(object, log);
+            }
             return client.create(Resource.NODES, "", object);
         } catch (ApiException e) {
             if (!e.alreadyExists()) {
@@ -195,8 +212,12 @@ final class NodeAgent implements AutoCloseable {
 
     private void reconcile(String key) {
         pods.awaitSynced();
+        if (mirrors != null && key.equals(MIRRORS)) {
+            loop.addAfter(MIRRORS, mirrors.sync(clock.instant(), log));
+            return;
+        }
         Pod pod = pods.get(key).map(Pod::new).orElse(null);
-        if (pod == null) {
+        if (pod == null || (mirrors != null && !mirrors.isSimulated(pod))) {
             return;
         }
         admission.admit(pod).ifPresentOrElse(why -> reject(pod, why), () -> advance(pod));

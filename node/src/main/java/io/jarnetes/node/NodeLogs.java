@@ -37,11 +37,19 @@ final class NodeLogs {
     private final Informer pods;
     private final boolean checks;
     private final Clock clock;
+    private final @Nullable ControlPlaneNode controlPlane;
 
     /** Wakes each request that follows a log, with the key of its Pod. */
     private final Map<Semaphore, String> followers = new ConcurrentHashMap<>();
 
-    NodeLogs(String node, ApiClient client, Informer pods, boolean checks, Clock clock) {
+    NodeLogs(
+            String node,
+            ApiClient client,
+            Informer pods,
+            boolean checks,
+            Clock clock,
+            @Nullable ControlPlaneNode controlPlane) {
+        this.controlPlane = controlPlane;
         this.node = node;
         this.client = client;
         this.pods = pods;
@@ -94,6 +102,20 @@ final class NodeLogs {
      * @throws IllegalArgumentException if the container has no log yet; nothing has been sent then
      */
     void send(KubeObject known, String container, LogOptions options, ResponseWriter response) {
+        Optional<StaticPod> real =
+                controlPlane == null ? Optional.empty() : controlPlane.real(known);
+        if (real.isPresent()) {
+            real.get()
+                    .run(options.previous())
+                    .orElseThrow(() -> SimulatedLog.noPrevious(known, container))
+                    .send(options, response);
+        } else {
+            sendSimulated(known, container, options, response);
+        }
+    }
+
+    private void sendSimulated(
+            KubeObject known, String container, LogOptions options, ResponseWriter response) {
         Semaphore changes = new Semaphore(0);
         followers.put(changes, known.key());
         try {

@@ -1,5 +1,6 @@
 package io.jarnetes.node;
 
+import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.simulated.PodContainer;
@@ -48,7 +49,7 @@ final class SimulatedLog {
         JsonNode last = Trees.find(status, "lastState", "terminated");
         if (previous) {
             if (last == null) {
-                throw new IllegalArgumentException("previous terminated " + what + " not found");
+                throw noPrevious(pod, container);
             }
             return status.path("lastState");
         }
@@ -62,6 +63,12 @@ final class SimulatedLog {
         String reason = Trees.text(status, "state", "waiting", "reason");
         throw new IllegalArgumentException(
                 what + " is waiting to start" + WAITING.getOrDefault(reason, ": " + reason));
+    }
+
+    static IllegalArgumentException noPrevious(KubeObject pod, String container) {
+        return new IllegalArgumentException(
+                "previous terminated container %s in pod %s not found"
+                        .formatted(GoQuote.of(container), GoQuote.of(pod.name())));
     }
 
     private static Optional<PodContainer> named(Pod pod, String name) {

@@ -49,6 +49,16 @@ public record SimulatedNodesConfig(
      * @param name such as {@code node-0}
      * @param index determines its addresses: pods get 10.200.index.x, the node itself 192.168.49.x
      * @param kubeconfig the apiserver, and credentials of {@code system:node:<name>}
+     * @param controlPlane null unless it has static Pods
      */
-    public record SimulatedNode(String name, int index, KubeConfig kubeconfig) {}
+    public record SimulatedNode(
+            String name,
+            int index,
+            KubeConfig kubeconfig,
+            @Nullable ControlPlaneNode controlPlane) {
+
+        public SimulatedNode(String name, int index, KubeConfig kubeconfig) {
+            this(name, index, kubeconfig, null);
+        }
+    }
 }

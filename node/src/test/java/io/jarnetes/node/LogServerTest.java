@@ -72,7 +72,7 @@ class LogServerTest {
                     "",
                     Log.none(),
                     new Supervisor(Log.none(), store::failed));
-    private final NodeLogs logs = new NodeLogs("node-0", client, pods, true, clock);
+    private final NodeLogs logs = new NodeLogs("node-0", client, pods, true, clock, null);
     private LogServer server;
     private String command = "[sh, -c]";
 

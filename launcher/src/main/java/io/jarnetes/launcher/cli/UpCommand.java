@@ -9,6 +9,7 @@ import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.UpConsole;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.network.BindAddress;
 import io.jarnetes.launcher.network.Hosts;
 import io.jarnetes.launcher.snapshot.OneCluster;
@@ -65,6 +66,11 @@ public final class UpCommand extends OwnCommand {
                     "nodes", DEFAULTS.nodes(), 0, Integer.MAX_VALUE, "Number of simulated nodes.");
     private final WorkerFlags workers = new WorkerFlags(flags);
     private final UpComponentFlags components = new UpComponentFlags(flags);
+    private final Flag<Boolean> staticPods =
+            flags.bool(
+                    "static-pods",
+                    false,
+                    "Show the components as Pods in kube-system, and configure them by the files in manifests/, as with kubeadm. The data directory remembers this.");
     private final Flag<String> bindAddress =
             flags.string(
                     "bind-address",
@@ -152,6 +158,7 @@ public final class UpCommand extends OwnCommand {
         notTogether(from, printCommands);
         Path dir = OwnFlags.directory(dataDir);
         Remembered remembered = Remembered.read(dir);
+        checkStaticPods(dir);
         boolean inLab = LabContainer.isIndicatedBy(invocation.env());
         UpConsole console =
                 consoleFlags.console(temporary.get(), ephemeral.get(), inLab, invocation.env());
@@ -193,6 +200,20 @@ public final class UpCommand extends OwnCommand {
         }
     }
 
+    private void checkStaticPods(Path dir) {
+        if (!staticPods.changed() || staticPods.get() == Manifests.of(dir).isPresent()) {
+            return;
+        }
+        if (!staticPods.get()) {
+            throw new UserException(
+                    "--static-pods can't be switched off, because the manifests may name other data and keys; copy the cluster with `jarnetes snapshot save` and `jarnetes up --from`");
+        }
+        if (printCommands.get()) {
+            throw new UserException(
+                    "--print-commands: only a start writes the manifests; run `jarnetes up --static-pods` once, then print the commands");
+        }
+    }
+
     /** Null unless a new cluster is to begin as a saved one. */
     private @Nullable SavedCluster saved(
             Path dir, Remembered remembered, boolean inLab, Invocation invocation) {
@@ -218,7 +239,7 @@ public final class UpCommand extends OwnCommand {
         return null;
     }
 
-    private static int upTemporary(
+    private int upTemporary(
             UpOptions options,
             boolean inLab,
             @Nullable SavedCluster saved,
@@ -239,7 +260,7 @@ public final class UpCommand extends OwnCommand {
     /**
      * @param owner the owner of a temporary control plane; null for any other
      */
-    private static int up(
+    private int up(
             UpOptions options,
             boolean inLab,
             @Nullable SavedCluster saved,
@@ -251,6 +272,7 @@ public final class UpCommand extends OwnCommand {
         try (RunningCluster cluster =
                 RunningCluster.start(
                         options,
+                        staticPods.get(),
                         Programs.all(),
                         inLab,
                         saved,

@@ -2,6 +2,7 @@ package io.jarnetes.launcher.cluster;
 
 import io.jarnetes.apiserver.server.admission.MissingAddons;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
+import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.directory.ExtraArgs;
 import io.jarnetes.launcher.directory.MemberFile;
@@ -9,8 +10,10 @@ import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.WorkerFiles;
+import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.network.BindAddress;
 import io.jarnetes.launcher.network.Hosts;
+import io.jarnetes.node.ControlPlaneNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +52,7 @@ public final class CommandLines {
     private final Path dir;
     private final Path pki;
     private final String identity;
+    private final boolean staticPods;
 
     public CommandLines(UpOptions options, Ports ports, Path dir, String identity) {
         this.options = options;
@@ -57,6 +61,7 @@ public final class CommandLines {
         this.dir = dir;
         this.pki = dir.resolve("pki");
         this.identity = identity;
+        this.staticPods = Manifests.of(dir).isPresent();
         this.apiserverBind = BindAddress.of(options.apiserverBindAddress());
         this.workers = new WorkerLines(options.workers(), new WorkerFiles(dir), pki);
     }
@@ -74,6 +79,15 @@ public final class CommandLines {
 
         Line(String component, String program, List<String> args) {
             this(component, program, args, Map.of());
+        }
+
+        public Line with(List<String> otherArgs) {
+            return new Line(component, program, otherArgs, env);
+        }
+
+        /** Whether {@code --static-pods} makes it a Pod. */
+        public boolean hasManifest() {
+            return ComponentOptions.PROGRAMS.contains(program);
         }
 
         /** The names of the flags that upstream's program of the same name would refuse. */
@@ -96,7 +110,7 @@ public final class CommandLines {
     public Member member(MemberSlot slot) {
         return new Member(
                 slot.name(),
-                dir.resolve(slot.name()),
+                staticPods ? Manifests.memberFolder(dir, slot.name()) : dir.resolve(slot.name()),
                 url(bind.local(), slot.clientPort()),
                 peerUrl(slot.peerPort()));
     }
@@ -151,10 +165,22 @@ public final class CommandLines {
         if (options.nodes() > 0) {
             lines.add(nodes(nodeNames()));
         }
+        if (staticPods) {
+            lines.add(new Line(ControlPlaneNode.NAME, ControlPlaneNode.NAME, List.of()));
+        }
         if (options.workers().enabled()) {
             lines.add(workers.support());
         }
         return lines;
+    }
+
+    /** The numbered nodes, and that of the static Pods. */
+    public List<String> simulatedNodes() {
+        List<String> names = new ArrayList<>(nodeNames());
+        if (staticPods) {
+            names.add(ControlPlaneNode.NAME);
+        }
+        return names;
     }
 
     private ExtraArgs extra(String program) {
@@ -267,8 +293,8 @@ public final class CommandLines {
             // As in envtest: it would refuse every Pod, because no controller creates accounts.
             args.add("--" + DISABLE_PLUGINS + "=ServiceAccount");
         }
-        if (options.nodes() > 0) {
-            args.add(SIMULATED_NODES + "=" + String.join(",", nodeNames()));
+        if (!simulatedNodes().isEmpty()) {
+            args.add(SIMULATED_NODES + "=" + String.join(",", simulatedNodes()));
             args.add("--kubelet-certificate-authority=" + file("ca.crt"));
         }
         if (!missingAddons().isEmpty()) {

@@ -6,6 +6,7 @@ import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.network.Answer;
 import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.launcher.text.UserException;
@@ -50,7 +51,7 @@ public final class Survey implements AutoCloseable {
     /** Begins to ask etcd's members. */
     public Survey(Path dir, Remembered remembered) {
         this.remembered = remembered;
-        this.options = remembered.lastStart();
+        this.options = Manifests.followed(remembered.lastStart());
         this.lines = CommandLines.ofLastStart(dir, remembered);
         this.pki = new PkiDirectory(lines.pki(), Clock.systemUTC(), new SecureRandom());
         for (CommandLines.Member member : lines.members()) {

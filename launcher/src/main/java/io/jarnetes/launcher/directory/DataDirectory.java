@@ -4,6 +4,7 @@ import io.jarnetes.base.Invocation;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Folders;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -338,6 +340,22 @@ public final class DataDirectory implements AutoCloseable {
                 : List.of("--data-dir", dataDir.toString());
     }
 
+    /** The folders that members' manifests name instead of the usual ones. */
+    public static List<Path> movedFolders(Path dir) {
+        return Manifests.of(dir).stream()
+                .flatMap(all ->
+                        Remembered.read(dir).slots().stream()
+                                .filter(MemberSlot::isMember)
+                                .map(MemberSlot::name)
+                                .flatMap(name ->
+                                        all
+                                                .path(name, Manifests.DATA_DIR)
+                                                .filter(folder ->
+                                                        !folder.equals(all.dir().resolve(name)))
+                                                .stream()))
+                .toList();
+    }
+
     /** Opens any backup, including a stopped cluster's data directory with its encryption keys. */
     public static Backup openBackup(Path source, Invocation invocation) {
         if (Files.isDirectory(source) && DirectoryLock.isHeld(source)) {
@@ -346,6 +364,15 @@ public final class DataDirectory implements AutoCloseable {
                             .formatted(source, source));
         }
         Path keys = Remembered.read(source).encryptionConfig();
-        return Backup.open(source, Files.isReadable(keys) ? keys : null, invocation);
+        // The folders etcd-N are outdated once a manifest names another one.
+        Path data =
+                movedFolders(source).stream()
+                        .max(
+                                Comparator.comparingLong(folder ->
+                                        MemberData.read(folder)
+                                                .map(MemberData::revision)
+                                                .orElse(0L)))
+                        .orElse(source);
+        return Backup.open(data, Files.isReadable(keys) ? keys : null, invocation);
     }
 }

@@ -4,6 +4,7 @@ import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.WorkerOptions;
+import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -153,7 +155,11 @@ public final class Remembered {
 
     /** The API server's EncryptionConfiguration at the last start, which may be the user's own. */
     public Path encryptionConfig() {
-        return dir.resolve(values.getProperty(ENCRYPTION, "pki/encryption-config.yaml"));
+        Optional<Manifests> manifests = Manifests.of(dir);
+        Path given = dir.resolve(values.getProperty(ENCRYPTION, "pki/encryption-config.yaml"));
+        return manifests.isEmpty()
+                ? given
+                : manifests.get().path("kube-apiserver", ENCRYPTION).orElse(given);
     }
 
     /** Other processes have another current folder, and may have the data directory elsewhere. */

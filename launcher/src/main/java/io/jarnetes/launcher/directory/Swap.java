@@ -3,6 +3,8 @@ package io.jarnetes.launcher.directory;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.disk.DiskException;
+import io.jarnetes.launcher.manifests.ManifestWriter;
+import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Folders;
 import java.io.IOException;
@@ -81,6 +83,13 @@ public final class Swap {
                     exchange(pending.resolve(name));
                 }
             }
+            Manifests.of(dir)
+                    .map(ManifestWriter::new)
+                    .ifPresent(writer ->
+                            MemberFile.folders(dir)
+                                    .forEach(folder ->
+                                            writer.useUsualFolder(
+                                                    String.valueOf(folder.getFileName()))));
             List<Path> all = replaced();
             for (Path outdated : all.subList(0, Math.max(0, all.size() - KEPT))) {
                 Folders.delete(outdated);

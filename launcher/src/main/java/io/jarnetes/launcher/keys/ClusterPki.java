@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The certificates and kubeconfigs that a start with these options needs. */
@@ -36,7 +35,7 @@ public record ClusterPki(UpOptions options, CommandLines lines) {
     }
 
     public List<String> nodes() {
-        return IntStream.range(0, options.nodes()).mapToObj(i -> "node-" + i).toList();
+        return lines.simulatedNodes();
     }
 
     /** Its hosts are those that the servers' certificates need, besides the usual ones. */

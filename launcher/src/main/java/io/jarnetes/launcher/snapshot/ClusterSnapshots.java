@@ -147,6 +147,7 @@ public final class ClusterSnapshots {
                             + dir
                             + " in processes of their own; stop them first");
         }
+        List<Path> moved = DataDirectory.movedFolders(dir);
         try (Staging staging = Staging.begin(dir)) {
             long revision;
             Optional<Path> formerKeys = Optional.empty();
@@ -174,6 +175,11 @@ public final class ClusterSnapshots {
                 }
             }
             report(source, revision, formerKeys);
+            for (Path folder : moved) {
+                invocation
+                        .out()
+                        .println(folder + " is untouched, but etcd's manifest no longer names it");
+            }
         }
     }
 

@@ -43,6 +43,7 @@ public final class OneCluster {
     /** Whether any member has data, or gets it when a restore is finished. */
     public static boolean hasData(Path dir) {
         return new Swap(dir).isPending()
+                || !DataDirectory.movedFolders(dir).isEmpty()
                 || MemberFile.folders(dir).stream().anyMatch(MemberData::exists);
     }
 

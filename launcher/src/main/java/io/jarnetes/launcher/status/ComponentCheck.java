@@ -4,6 +4,7 @@ import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.cluster.Switches;
 import io.jarnetes.launcher.cluster.WorkerLines;
+import io.jarnetes.node.ControlPlaneNode;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -31,10 +32,7 @@ record ComponentCheck(Evidence seen, Findings found) {
     /** For all components except etcd's members. */
     void crashed() {
         for (ComponentStatus status : seen.statuses()) {
-            // With these words, a component ends because of another one.
-            boolean victim =
-                    status.lastReason().matches("(?is).*(leaderelection lost|does not answer).*");
-            if (!status.name().startsWith("etcd-") && !victim) {
+            if (!status.name().startsWith("etcd-") && !isVictim(status)) {
                 crashed(status.name(), effect(status.name()), true);
             }
         }
@@ -82,6 +80,11 @@ record ComponentCheck(Evidence seen, Findings found) {
         }
     }
 
+    /** With these words, a component ends because of another one. */
+    static boolean isVictim(ComponentStatus status) {
+        return status.lastReason().matches("(?is).*(leaderelection lost|does not answer).*");
+    }
+
     private static String opposite(String fault) {
         return switch (fault) {
             case "stopped", "killed" -> "start";
@@ -98,6 +101,7 @@ record ComponentCheck(Evidence seen, Findings found) {
             case "kube-scheduler" -> "new Pods stay Pending";
             case WorkerLines.SUPPORT -> "workers can't join";
             case Switches.NODES -> "no Pod starts on a simulated node";
+            case ControlPlaneNode.NAME -> "the mirror Pods aren't updated";
             default -> "no Pod starts on it";
         };
     }

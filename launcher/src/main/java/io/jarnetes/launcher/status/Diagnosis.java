@@ -4,9 +4,11 @@ import io.jarnetes.launcher.cluster.ComponentHealth;
 import io.jarnetes.launcher.cluster.StatusTable;
 import io.jarnetes.launcher.cluster.Survey;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.network.ApiProbe;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -54,7 +56,11 @@ public final class Diagnosis {
         for (Finding finding : certificates) {
             found.add(finding, true);
         }
-        if (certificates.isEmpty()) {
+        Optional<Manifests> manifests = Manifests.of(seen.cures().dir());
+        if (manifests.isPresent()) {
+            new ManifestCheck(seen, found, manifests.get()).run(certificates.isEmpty());
+        }
+        if (!found.blocked()) {
             checkServers(membersData);
         }
         checkRest();

@@ -51,7 +51,7 @@ final class MemberCheck {
             String fault = seen.fault(member.name());
             boolean isolated =
                     fault.contains("paused") || (fault.contains("cut off") && members.size() > 1);
-            boolean hasData = !hasLostData(member);
+            boolean hasData = found.explains(member.name()) || !hasLostData(member);
             if (!hasData) {
                 lost.add(member);
             }

@@ -73,6 +73,11 @@ public record ShellSyntax(UserShell shell) {
         };
     }
 
+    /** The command that copies a file over another. */
+    public String copy(Path from, Path to) {
+        return (shell == UserShell.CMD ? "copy /y " : "cp ") + quoted(from) + " " + quoted(to);
+    }
+
     /** The command that gives a file or directory another path. */
     public String move(Path from, Path to) {
         String paths = quoted(from) + " " + quoted(to);

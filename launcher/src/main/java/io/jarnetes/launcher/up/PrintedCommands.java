@@ -5,10 +5,15 @@ import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.ComponentRules;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.manifests.Manifest;
+import io.jarnetes.launcher.manifests.ManifestWriter;
+import io.jarnetes.launcher.manifests.Manifests;
+import io.jarnetes.launcher.staticpods.ManifestRules;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.workers.WorkerRules;
+import io.jarnetes.node.ControlPlaneNode;
 import io.jarnetes.os.Platform;
 import io.jarnetes.pki.Profiles;
 import java.util.ArrayList;
@@ -56,7 +61,11 @@ public record PrintedCommands(List<String> commands, List<String> notes) {
                     line(command, "pki", pki(credentials, lines, "renew", lines.pki().toString())));
         }
         List<String> notes = new ArrayList<>();
-        for (CommandLines.Line line : lines.all()) {
+        List<CommandLines.Line> all =
+                Manifests.of(options.dataDir())
+                        .map(manifests -> edited(manifests, lines, notes))
+                        .orElseGet(lines::all);
+        for (CommandLines.Line line : all) {
             printed.add(line(command, line.program(), line.args()));
             for (String flag : line.ownFlags()) {
                 notes.add("# only in Jarnetes: " + line.program() + " " + flag);
@@ -76,6 +85,34 @@ public record PrintedCommands(List<String> commands, List<String> notes) {
             args.add("--san=" + String.join(",", credentials.hosts()));
         }
         return args;
+    }
+
+    /** The lines that the manifests would start. */
+    private static List<CommandLines.Line> edited(
+            Manifests manifests, CommandLines lines, List<String> notes) {
+        ManifestWriter writer = new ManifestWriter(manifests);
+        List<CommandLines.Line> edited = new ArrayList<>();
+        for (CommandLines.Line line : lines.all()) {
+            if (line.program().equals(ControlPlaneNode.NAME)) {
+                notes.add("# only `up` runs the node controlplane and its mirror Pods");
+            } else if (!line.hasManifest()) {
+                edited.add(line);
+            } else {
+                try {
+                    Manifest manifest =
+                            writer.preview(line.component(), line.program(), line.args());
+                    writer.overruled(manifest, line.program(), line.args())
+                            .ifPresent(text -> notes.add("# " + text));
+                    ManifestRules.refusal(manifests, manifest, line.program(), lines)
+                            .ifPresentOrElse(
+                                    why -> notes.add("# left out: " + why),
+                                    () -> edited.add(line.with(manifests.args(manifest))));
+                } catch (UserException e) {
+                    notes.add("# left out: " + e.getMessage());
+                }
+            }
+        }
+        return edited;
     }
 
     private static String line(CommandName command, String program, List<String> args) {

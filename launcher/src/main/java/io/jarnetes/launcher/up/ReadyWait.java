@@ -8,6 +8,7 @@ import io.jarnetes.launcher.cluster.Components;
 import io.jarnetes.launcher.cluster.EtcdProbe;
 import io.jarnetes.launcher.cluster.Readiness;
 import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.PkiDirectory;
@@ -79,7 +80,13 @@ public record ReadyWait(
                     etcd.close();
                 });
                 Readiness readiness =
-                        new Readiness(api, etcd, options, lines, directory.identity(), watch);
+                        new Readiness(
+                                api,
+                                etcd,
+                                Manifests.followed(options),
+                                lines,
+                                directory.identity(),
+                                watch);
                 while (!over.isDone()
                         && !(readiness.look() && components.waiting().isEmpty() && keysWork(api))) {
                     LockSupport.parkNanos(pauseNanos);

@@ -22,13 +22,17 @@ import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.StatusFile;
 import io.jarnetes.launcher.directory.Swap;
+import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.members.MemberStarts;
 import io.jarnetes.launcher.reset.Snapshots;
 import io.jarnetes.launcher.snapshot.SavedCluster;
 import io.jarnetes.launcher.snapshot.Staging;
+import io.jarnetes.launcher.staticpods.ManifestRules;
+import io.jarnetes.launcher.staticpods.StaticPods;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.workers.DockerWorkers;
 import io.jarnetes.launcher.workers.WorkerRules;
+import io.jarnetes.node.ControlPlaneNode;
 import io.jarnetes.os.Platform;
 import io.jarnetes.pki.PkiDirectory;
 import java.io.IOException;
@@ -45,6 +49,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +74,7 @@ public final class RunningCluster implements AutoCloseable {
     private final Components components;
     private final Switches switches;
     private final MemberStarts starts;
+    private final @Nullable StaticPods staticPods;
 
     /** Ends shortly after the start. Until then, only what a Deployment needs is running. */
     private final CompletableFuture<Void> headStart = new CompletableFuture<>();
@@ -110,11 +116,17 @@ public final class RunningCluster implements AutoCloseable {
                         this::publishEndpoints);
         this.switches = new Switches(components, lines, progress::notice);
         switches.admitWith(starts);
+        Manifests manifests = Manifests.of(directory.path()).orElse(null);
+        this.staticPods =
+                manifests == null
+                        ? null
+                        : new StaticPods(manifests, lines, components, time, progress::notice);
     }
 
     /**
      * Starts everything, but returns early, without being ready, once {@code stop} completes.
      *
+     * @param staticPods whether to switch them on; a directory that has them keeps them anyway
      * @param programs all programs, by name
      * @param from the data of a new cluster, which is closed when it has been copied; null for none
      * @param notReady is told why an existing cluster can't become ready, and the start then waits
@@ -122,6 +134,7 @@ public final class RunningCluster implements AutoCloseable {
      */
     public static RunningCluster start(
             UpOptions options,
+            boolean staticPods,
             Map<String, Supplier<Program>> programs,
             boolean inLab,
             @Nullable SavedCluster from,
@@ -134,6 +147,9 @@ public final class RunningCluster implements AutoCloseable {
         DockerWorkers workers = new DockerWorkers(directory.path());
         try {
             check(directory, options);
+            if (staticPods || Manifests.of(directory.path()).isPresent()) {
+                ManifestRules.check(options);
+            }
             Staging.cleanUp(directory.path());
             UpOptions placed =
                     options.withWorkers(workers.prepare(options.workers(), progress, stop));
@@ -144,7 +160,7 @@ public final class RunningCluster implements AutoCloseable {
             Optional<String> difference =
                     StartFlags.difference(Remembered.read(directory.path()), placed, flags);
             directory.startsWith(flags);
-            RunningCluster cluster = place(directory, placed, workers, inLab, progress);
+            RunningCluster cluster = place(directory, placed, staticPods, workers, inLab, progress);
             difference.ifPresent(progress::notice);
             cluster.mayHaveSpareNodes =
                     difference.isPresent()
@@ -182,6 +198,7 @@ public final class RunningCluster implements AutoCloseable {
                 place(
                         directory,
                         options,
+                        false,
                         new DockerWorkers(directory.path()),
                         false,
                         Progress.silent());
@@ -198,11 +215,15 @@ public final class RunningCluster implements AutoCloseable {
     private static RunningCluster place(
             DataDirectory directory,
             UpOptions options,
+            boolean staticPods,
             DockerWorkers workers,
             boolean inLab,
             Progress progress) {
         Ports ports = Ports.choose(options, directory.slots());
         directory.remember(options, ports, Platform.current().hostName());
+        if (staticPods) {
+            Manifests.enable(directory.path(), inLab);
+        }
         CommandLines lines =
                 new CommandLines(options, ports, directory.path(), directory.identity());
         return new RunningCluster(directory, lines, options, workers, inLab, progress);
@@ -235,10 +256,28 @@ public final class RunningCluster implements AutoCloseable {
     }
 
     private Component launch(CommandLines.Line line) {
+        CommandLines.Line current = switches.current(line);
+        return staticPods == null
+                ? begin(current, UnaryOperator.identity())
+                : staticPods.launch(current, this::begin);
+    }
+
+    private Component begin(CommandLines.Line line, UnaryOperator<Program> wrap) {
         Map<String, Supplier<Program>> programs = new HashMap<>(usualPrograms);
         programs.put("etcd", () -> starts.program(line.component()));
         programs.put("kube-apiserver", () -> new KubeApiserver(members.tap()));
         programs.put("kube-controller-manager", () -> new KubeControllerManager(headStart));
+        StaticPods pods = staticPods;
+        if (pods != null) {
+            programs.put(
+                    ControlPlaneNode.NAME,
+                    () ->
+                            new ControlPlaneNode(
+                                    pki().kubeconfig(ControlPlaneNode.NAME),
+                                    pki().kubeconfig("admin"),
+                                    options.components().checkPods(),
+                                    pods));
+        }
         workers.program(line.component())
                 .ifPresent(worker -> programs.put(worker.name(), () -> worker));
         Supplier<Program> program = programs.get(line.program());
@@ -252,8 +291,8 @@ public final class RunningCluster implements AutoCloseable {
         running.add(started);
         Component component =
                 Component.start(
-                        starts.launching(switches.current(line), started),
-                        started,
+                        starts.launching(line, started),
+                        wrap.apply(started),
                         directory.logs(),
                         time);
         component.ended().whenComplete((_, _) -> running.remove(started));
@@ -307,10 +346,15 @@ public final class RunningCluster implements AutoCloseable {
             headStart.complete(null);
         }
         if (notReady != null) {
-            components.surviveFailures(
-                    (name, error) -> !existing || RestartPolicy.blamesFlags(options, name, error));
+            components.surviveFailures((name, error) ->
+                    !existing
+                            || (RestartPolicy.blamesFlags(options, name, error)
+                                    && (staticPods == null || !staticPods.isEdited(name))));
         }
         components.startAll();
+        if (staticPods != null) {
+            staticPods.watch();
+        }
         if (console != null) {
             Controls controls =
                     new Controls(members, components, switches, staged -> restore(staged, stop));
@@ -319,6 +363,9 @@ public final class RunningCluster implements AutoCloseable {
         }
         if (awaitReady(stop, progress, notReady != null && existing ? notReady : failWith(""))) {
             components.ready();
+            if (staticPods != null) {
+                staticPods.awaitMirrors(stop);
+            }
             var _ = headStart.completeOnTimeout(null, HEAD_START_MILLIS, TimeUnit.MILLISECONDS);
             credentials.remoteAccess().ifPresent(progress::notice);
             if (mayHaveSpareNodes) {
@@ -427,6 +474,9 @@ public final class RunningCluster implements AutoCloseable {
     }
 
     private void stopAll() {
+        if (staticPods != null) {
+            staticPods.close();
+        }
         starts.close();
         directory.removeEnv();
         if (console != null) {

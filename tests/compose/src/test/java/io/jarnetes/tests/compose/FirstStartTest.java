@@ -138,11 +138,12 @@ class FirstStartTest {
                 "; jarnetes snapshot save first; k delete configmap kept; jarnetes snapshot restore first";
         student.ok(TOOLS + "bash -ec '" + COURSES_BACKUP + andBack + "'");
         String keys = variables + "etcdctl get /registry/configmaps/default --prefix --keys-only";
-        student.ok(variables + "etcdctl user add root:pw && etcdctl user grant-role root root && etcdctl auth enable");
+        student.ok(
+                variables
+                        + "etcdctl user add root:pw && etcdctl user grant-role root root && etcdctl auth enable");
         student.ok("docker compose down");
         // The lab's own folder has the same data, and builds nothing again.
-        assertThat(in("compose/06-all-in-one", "docker compose up -d"))
-                .doesNotContain("naming to");
+        assertThat(in("compose/06-all-in-one", "docker compose up -d")).doesNotContain("naming to");
         repairFromTheToolsShell();
         assertThat(student.ok(keys)).contains("/kept");
         student.ok("docker compose down --volumes");
@@ -240,6 +241,7 @@ class FirstStartTest {
                 1,
                 Stream.<Named<Runnable>>of(
                         Named.of("TLS", FirstStartTest::withTls),
+                        Named.of("static Pods", FirstStartTest::theExamsRestore),
                         Named.of("control plane", FirstStartTest::theControlPlaneOnItsCluster),
                         Named.of("workshop", FirstStartTest::theWorkshopsFolders)));
     }
@@ -248,6 +250,24 @@ class FirstStartTest {
     @MethodSource
     void otherLabs(Runnable lab) {
         lab.run();
+    }
+
+    private static void theExamsRestore() {
+        student.ok("UP_FLAGS='--static-pods --members=1' docker compose up -d --wait");
+        student.until("docker compose logs guide", LAST_LINE);
+        String restore =
+                """
+                kubectl -n kube-system describe pod etcd-controlplane
+                kubectl create configmap precious
+                %s
+                kubectl delete configmap precious
+                etcdutl snapshot restore /tmp/f --data-dir /var/lib/etcd-from-backup
+                sed -i "s| path: /var/lib/.*| path: /var/lib/etcd-from-backup|" /etc/kubernetes/manifests/etcd.yaml
+                until kubectl get configmap precious && jarnetes status; do sleep 1; done
+                """
+                        .formatted(COURSES_BACKUP);
+        assertThat(student.ok(TOOLS + "bash -ec '" + restore + "'"))
+                .contains("--cert-file=/etc/kubernetes/pki/etcd/server.crt");
     }
 
     private static void withTls() {

@@ -23,6 +23,7 @@ class GuideCoverageTest {
                     Guide.RUNNING,
                     Guide.INSTALL,
                     Guide.FAULTS,
+                    Guide.STATIC_PODS,
                     Guide.TROUBLESHOOTING);
 
     /** Commands that need Docker or take long, each with the test that runs it. */

@@ -1,0 +1,143 @@
+package io.jarnetes.launcher.manifests;
+
+import io.jarnetes.text.GoQuote;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Describes the user's edits: those that have no effect here, and those that may be to blame. */
+public record ManifestReview(Manifests manifests) {
+
+    private static final Pattern EFFECTIVE =
+            Pattern.compile(
+                    "metadata\\.(name|labels|annotations|creationTimestamp)|status|dataDirectory"
+                            + "|spec\\.containers\\[0]\\.(name|command|args|volumeMounts\\[\\d+]\\.(name|mountPath|subPath))"
+                            + "|spec\\.volumes\\[\\d+]\\.(name|hostPath\\.path)");
+
+    /** The fields that contain effective ones. */
+    private static final Pattern PARENTS =
+            Pattern.compile(
+                    "|metadata|spec(\\.containers(\\[0](\\.volumeMounts(\\[\\d+])?)?)?|\\.volumes(\\[\\d+](\\.hostPath)?)?)?");
+
+    /**
+     * The warnings about all files.
+     *
+     * @param components those that the cluster has
+     */
+    public List<String> warnings(List<Manifest> files, Collection<String> components) {
+        Map<String, Manifest> chosen = Manifests.chosen(files);
+        List<String> all = new ArrayList<>();
+        for (Manifest file : files) {
+            Consumer<String> warn = text -> all.add("manifests/" + file.fileName() + ": " + text);
+            Manifest winner = chosen.get(file.key());
+            if (!file.equals(winner)) {
+                if (file.isValid()) {
+                    warn.accept(
+                            "ignored, because %s; a real kubelet would read it, so keep copies elsewhere"
+                                    .formatted(
+                                            winner == null
+                                                    ? "it doesn't end in .yaml, .yml or .json"
+                                                    : winner.fileName() + " has the same Pod"));
+                }
+            } else if (!file.isValid()) {
+                if (!components.contains(file.key())) {
+                    warn.accept("ignored: " + file.error());
+                }
+            } else if (file.isComponent() && !components.contains(file.key())) {
+                warn.accept("ignored, because etcd has no such member");
+            } else {
+                warnings(file).forEach(warn);
+            }
+        }
+        return all;
+    }
+
+    /** The warnings about one valid manifest. */
+    public List<String> warnings(Manifest manifest) {
+        if (!manifest.isComponent()) {
+            return List.of("this Pod is simulated; only the control plane's own Pods really run");
+        }
+        Manifest original = manifests.original(manifest);
+        List<String> warnings = new ArrayList<>();
+        List<String> fields = idleFields("", original.pod(), manifest.pod()).toList();
+        if (!fields.isEmpty()) {
+            warnings.add("no effect on the program: " + String.join(", ", fields));
+        }
+        List<String> usual = unmounted(original);
+        List<String> flags =
+                unmounted(manifest).stream().filter(flag -> !usual.contains(flag)).toList();
+        if (!flags.isEmpty()) {
+            warnings.add(
+                    "no hostPath is mounted for %s; that works here, but not on a real node"
+                            .formatted(String.join(", ", flags)));
+        }
+        return warnings;
+    }
+
+    private static List<String> unmounted(Manifest manifest) {
+        return manifest.args().stream()
+                .filter(word ->
+                        Manifest.namesFile(word)
+                                && manifest.mounted(Manifest.valueOf(word)).isEmpty())
+                .map(word -> "--" + Manifest.nameOf(word))
+                .toList();
+    }
+
+    private static Stream<String> idleFields(String path, JsonNode old, JsonNode now) {
+        if (old.equals(now) || EFFECTIVE.matcher(path).matches()) {
+            return Stream.empty();
+        }
+        if (!PARENTS.matcher(path).matches()) {
+            return Stream.of(path);
+        }
+        if (now.isArray()) {
+            return IntStream.range(0, now.size())
+                    .boxed()
+                    .flatMap(i -> idleFields(path + "[" + i + "]", old.path(i), now.path(i)));
+        }
+        return Stream.concat(now.propertyNames().stream(), old.propertyNames().stream())
+                .distinct()
+                .flatMap(name ->
+                        idleFields(
+                                path.isEmpty() ? name : path + "." + name,
+                                old.path(name),
+                                now.path(name)));
+    }
+
+    /** The edits of command and volumes since the component was last healthy. */
+    public List<String> suspects(Manifest manifest) {
+        Manifest original = manifests.original(manifest);
+        Manifest healthy =
+                manifests
+                        .saved(manifest.key())
+                        .map(saved -> new ManifestWriter(manifests).merge(saved, original))
+                        .orElse(original);
+        List<String> edits = new ArrayList<>();
+        if (!manifest.program().equals(healthy.program())) {
+            edits.add("the command " + GoQuote.of(manifest.program()));
+        }
+        manifest.differingFlags(healthy)
+                .forEach(name -> edits.add(change(healthy, manifest, name)));
+        if (edits.isEmpty()
+                && !Set.copyOf(manifests.args(manifest))
+                        .equals(Set.copyOf(manifests.args(healthy)))) {
+            edits.add("other volumes");
+        }
+        return edits;
+    }
+
+    static String change(Manifest old, Manifest now, String flag) {
+        String before = String.join(" ", old.flag(flag));
+        String after = String.join(" ", now.flag(flag));
+        return after.isEmpty()
+                ? "no " + before
+                : before.isEmpty() ? after : after + " instead of " + before;
+    }
+}

@@ -1,0 +1,75 @@
+package io.jarnetes.launcher.staticpods;
+
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.directory.MemberData;
+import io.jarnetes.launcher.manifests.Manifest;
+import io.jarnetes.launcher.manifests.Manifests;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.text.GoQuote;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What can't be done with static Pods. */
+public final class ManifestRules {
+
+    private ManifestRules() {}
+
+    /**
+     * @throws UserException if these options don't go with static Pods
+     */
+    public static void check(UpOptions options) {
+        if (options.workers().enabled() || options.components().apiOnly() || options.temporary()) {
+            throw new UserException(
+                    "a cluster with --static-pods can't have real workers, --api-only or --temporary");
+        }
+    }
+
+    /** Why a valid manifest starts nothing; empty if it starts this program. */
+    public static Optional<String> refusal(
+            Manifests manifests, Manifest manifest, String program, CommandLines lines) {
+        if (!manifest.program().matches("(/usr/local/bin/)?" + program)) {
+            return Optional.of(
+                    "exec: %s: executable file not found in $PATH; this Pod has only %s"
+                            .formatted(GoQuote.of(manifest.program()), program));
+        }
+        // Other commands read these files too, and have another current folder.
+        boolean etcd = program.equals("etcd");
+        String flag = etcd ? Manifests.DATA_DIR : Manifests.ENCRYPTION;
+        Optional<Path> path = manifests.path(manifest, flag);
+        if (path.isEmpty() && (etcd || !manifest.flag(flag).isEmpty())) {
+            return Optional.of("--" + flag + " and its volume must have absolute paths");
+        }
+        return path.filter(_ -> etcd)
+                .flatMap(folder -> ofMember(manifests, manifest, folder, lines));
+    }
+
+    private static Optional<String> ofMember(
+            Manifests manifests, Manifest manifest, Path folder, CommandLines lines) {
+        List<CommandLines.Member> others =
+                lines.members().stream()
+                        .filter(each -> !each.name().equals(manifest.key()))
+                        .toList();
+        if (!folder.equals(manifests.dir().resolve(manifest.key()))) {
+            if (!MemberData.exists(folder)) {
+                return Optional.of(
+                        folder
+                                + " has no data of etcd; restore a snapshot into it with `etcdutl snapshot restore FILE --data-dir FOLDER`");
+            }
+            if (others.stream().anyMatch(other -> other.folder().equals(folder))) {
+                return Optional.of(folder + " belongs to another member");
+            }
+        }
+        return Stream.concat(
+                        Stream.of("wal-dir", "config-file"),
+                        others.isEmpty() ? Stream.<String>empty() : Stream.of("force-new-cluster"))
+                .filter(flag -> !manifest.flag(flag).isEmpty())
+                .findFirst()
+                .map(flag ->
+                        "--"
+                                + flag
+                                + " would separate this member from its data or from the others; to recover a cluster, use `jarnetes snapshot restore`");
+    }
+}

@@ -1,0 +1,80 @@
+package io.jarnetes.launcher.staticpods;
+
+import io.jarnetes.launcher.ComponentStatus;
+import io.jarnetes.launcher.ComponentStatus.State;
+import io.jarnetes.launcher.cluster.Components;
+import io.jarnetes.launcher.directory.MemberSlot;
+import io.jarnetes.launcher.manifests.Manifests;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Notices when etcd starts on other data. Its revision may then have gone back, and the caches of
+ * its clients would wait for ever, or act on objects that no longer exist.
+ */
+final class ReplacedData {
+
+    private final Path dir;
+    private final Components components;
+    private final Map<String, String> folders = new ConcurrentHashMap<>();
+    private final Set<String> stale = ConcurrentHashMap.newKeySet();
+
+    ReplacedData(Path dir, Components components) {
+        this.dir = dir;
+        this.components = components;
+    }
+
+    /** Differs for a folder that was put in the place of another. Empty if there is no data. */
+    private Optional<String> identity(String name) {
+        Path folder = Manifests.memberFolder(dir, name).resolve("member");
+        try {
+            BasicFileAttributes file = Files.readAttributes(folder, BasicFileAttributes.class);
+            return Optional.of(folder + " " + file.fileKey() + " " + file.creationTime());
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** A new member has a folder only once it runs. */
+    void healthy(String name) {
+        if (MemberSlot.isName(name) && !folders.containsKey(name)) {
+            identity(name).ifPresent(folder -> folders.put(name, folder));
+        }
+    }
+
+    void launched(String name) {
+        stale.remove(name);
+        if (folders.containsKey(name)) {
+            stale.addAll(outdatedBy(List.of(name)));
+            folders.remove(name);
+        }
+        healthy(name);
+    }
+
+    /** The running components that need a restart, if these are restarted now. */
+    List<String> outdatedBy(Collection<String> restarted) {
+        List<String> others =
+                components.statuses().stream()
+                        .filter(status -> status.state() == State.RUNNING)
+                        .map(ComponentStatus::name)
+                        .filter(name -> !restarted.contains(name))
+                        .toList();
+        boolean replaced =
+                others.stream().noneMatch(MemberSlot::isName)
+                        && restarted.stream()
+                                .filter(folders::containsKey)
+                                .anyMatch(name ->
+                                        identity(name)
+                                                .filter(now -> !now.equals(folders.get(name)))
+                                                .isPresent());
+        return others.stream().filter(name -> replaced || stale.contains(name)).toList();
+    }
+}

@@ -1,0 +1,341 @@
+package io.jarnetes.launcher.staticpods;
+
+import io.jarnetes.base.Program;
+import io.jarnetes.base.ServerTime;
+import io.jarnetes.base.output.Sentence;
+import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.launcher.ComponentStatus;
+import io.jarnetes.launcher.ComponentStatus.State;
+import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.cluster.CommandLines.Line;
+import io.jarnetes.launcher.cluster.Component;
+import io.jarnetes.launcher.cluster.ComponentHealth;
+import io.jarnetes.launcher.cluster.Components;
+import io.jarnetes.launcher.cluster.HealthCheck;
+import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.directory.MemberSlot;
+import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.manifests.Manifest;
+import io.jarnetes.launcher.manifests.ManifestReview;
+import io.jarnetes.launcher.manifests.ManifestWriter;
+import io.jarnetes.launcher.manifests.Manifests;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.timeout.ProgressTimeout;
+import io.jarnetes.node.ContainerRun;
+import io.jarnetes.node.ControlPlaneNode;
+import io.jarnetes.node.StaticPod;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Does a kubelet's work for the manifests of one running control plane. */
+public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable {
+
+    private static final Duration LOOK = Duration.ofMillis(250);
+    private static final Duration PROBE = Duration.ofMillis(500);
+    private static final Duration PROBE_WHEN_READY = Duration.ofSeconds(10);
+    private static final Duration MIRROR_LIMIT = Duration.ofSeconds(20);
+
+    /** Begins a run as it would without manifests, but with the program wrapped. */
+    public interface Starter {
+        Component start(Line line, UnaryOperator<Program> wrap);
+    }
+
+    /**
+     * @param run the latest; null for a simulated Pod
+     */
+    private record Active(Manifest manifest, StaticPod pod, @Nullable ContainerRun run) {
+
+        boolean runs() {
+            return run != null && run.isRunning();
+        }
+
+        boolean isUnready() {
+            return run != null && run.isRunning() && !run.isReady();
+        }
+    }
+
+    private final Manifests manifests;
+    private final CommandLines lines;
+    private final Components components;
+    private final ServerTime time;
+    private final Consumer<String> notices;
+    private final ReplacedData data;
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private final Map<String, Active> active = new ConcurrentHashMap<>();
+
+    /** For each component that was launched, the Pod that was last acted on; empty for none. */
+    private final Map<String, ObjectNode> applied = new HashMap<>();
+
+    private List<Manifest> files = List.of();
+    private List<Manifest> reviewed = List.of();
+    private List<String> warnings = List.of();
+    private long probedNanos;
+    private volatile List<StaticPod> settled = List.of();
+
+    public StaticPods(
+            Manifests manifests,
+            CommandLines lines,
+            Components components,
+            ServerTime time,
+            Consumer<String> notices) {
+        this.manifests = manifests;
+        this.lines = lines;
+        this.components = components;
+        this.time = time;
+        this.notices = notices;
+        this.data = new ReplacedData(manifests.dir(), components);
+    }
+
+    /**
+     * Begins the next run of any component.
+     *
+     * @throws UserException if it needs a manifest and has no valid one
+     */
+    public Component launch(Line line, Starter starter) {
+        Component component;
+        if (line.hasManifest()) {
+            Active next = next(line);
+            ContainerRun run = Objects.requireNonNull(next.run());
+            Optional<String> refusal =
+                    ManifestRules.refusal(manifests, next.manifest(), line.program(), lines);
+            if (refusal.isPresent()) {
+                Program refused =
+                        new Contained(new Contained.Refused(line.program(), refusal.get()), run);
+                return Component.start(line, refused, DataDirectory.logs(manifests.dir()), time);
+            }
+            try {
+                component =
+                        starter.start(
+                                line.with(manifests.args(next.manifest())),
+                                program -> new Contained(program, run));
+            } catch (UserException e) {
+                run.fail(Sentence.of(e));
+                throw e;
+            }
+        } else {
+            component = starter.start(line, program -> program);
+        }
+        data.launched(line.component());
+        return component;
+    }
+
+    private synchronized Active next(Line line) {
+        String name = line.component();
+        ManifestWriter writer = new ManifestWriter(manifests);
+        Manifest manifest;
+        try {
+            manifest = writer.update(name, line.program(), line.args());
+        } catch (UserException e) {
+            applied.put(name, podOf(manifests.find(name).orElse(null)));
+            active.remove(name);
+            throw e;
+        }
+        applied.put(name, manifest.pod());
+        if (!active.containsKey(name)) {
+            writer.overruled(manifest).ifPresent(notices);
+        }
+        return activate(manifest);
+    }
+
+    private static ObjectNode podOf(@Nullable Manifest manifest) {
+        return manifest == null ? Trees.object() : manifest.pod();
+    }
+
+    /** A changed manifest is a new Pod, without the restarts and logs of the old one. */
+    private Active activate(Manifest manifest) {
+        Active before = active.get(manifest.key());
+        StaticPod pod =
+                before != null && before.manifest().pod().equals(manifest.pod())
+                        ? before.pod()
+                        : new StaticPod(
+                                manifest.running(),
+                                new ManifestReview(manifests).warnings(manifest),
+                                time.clock());
+        Active now = new Active(manifest, pod, manifest.isComponent() ? pod.start() : null);
+        active.put(manifest.key(), now);
+        return now;
+    }
+
+    /** Whether a component's failure may come from the user's work on its manifest. */
+    public boolean isEdited(String name) {
+        Active now = active.get(name);
+        return now == null || !new ManifestReview(manifests).suspects(now.manifest()).isEmpty();
+    }
+
+    /** Begins to follow the files. Call it once all components have been started. */
+    public void watch() {
+        repeat("manifests", LOOK, () -> apply(changes()));
+        repeat("probes", PROBE, this::probe);
+    }
+
+    private void repeat(String name, Duration period, Runnable work) {
+        Thread.ofPlatform()
+                .name(name)
+                .daemon()
+                .start(() -> {
+                    String reported = "";
+                    while (pause(period)) {
+                        try {
+                            work.run();
+                            reported = "";
+                        } catch (RuntimeException e) {
+                            if (!Sentence.of(e).equals(reported)) {
+                                reported = Sentence.of(e);
+                                notice(name + ": " + reported);
+                            }
+                        }
+                    }
+                });
+    }
+
+    private boolean pause(Duration length) {
+        try {
+            return !closed.await(length.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** The components whose manifests have changed, and whether each has a valid one now. */
+    private synchronized Map<String, Boolean> changes() {
+        List<Manifest> before = files;
+        files = manifests.files();
+        // An editor may have emptied or renamed the file that it is saving.
+        if (!files.equals(before) || closed.getCount() == 0 || retireRemovedMembers()) {
+            return Map.of();
+        }
+        Map<String, Manifest> chosen = Manifests.chosen(files);
+        if (!files.equals(reviewed)) {
+            reviewed = files;
+            List<String> now = new ManifestReview(manifests).warnings(files, applied.keySet());
+            now.stream().filter(text -> !warnings.contains(text)).forEach(notices);
+            warnings = now;
+            chosen.values().stream()
+                    .filter(each -> each.isValid() && !each.isComponent())
+                    .forEach(this::activate);
+        }
+        active.keySet().removeIf(key -> podOf(chosen.get(key)).isEmpty());
+        Map<String, Boolean> changes = new HashMap<>();
+        applied.forEach((name, pod) -> {
+            if (!pod.equals(podOf(chosen.get(name)))) {
+                changes.put(name, !podOf(chosen.get(name)).isEmpty());
+            }
+        });
+        applied.replaceAll((name, pod) -> changes.getOrDefault(name, true) ? pod : Trees.object());
+        return changes;
+    }
+
+    private boolean retireRemovedMembers() {
+        boolean any = false;
+        for (MemberSlot slot : lines.ports().members()) {
+            if (!slot.isMember()) {
+                applied.remove(slot.name());
+                any |= manifests.retire(slot.name());
+            }
+        }
+        return any;
+    }
+
+    private void apply(Map<String, Boolean> changes) {
+        Set<String> restarted = new HashSet<>();
+        // Clients come first, because they need the servers to give up their leases.
+        for (ComponentStatus status : components.statuses().reversed()) {
+            String name = status.name();
+            if (!changes.getOrDefault(name, true)) {
+                notice(manifests.lack(name));
+                components.stop(name);
+            } else if (changes.containsKey(name)) {
+                notice("starting " + name + " with its new manifest");
+                restarted.add(name);
+            } else if (changes.containsValue(true)
+                    && (status.state() == State.FAILED || status.state() == State.WAITING)
+                    && active.containsKey(name)) {
+                // It may have failed only because of the other manifest.
+                restarted.add(name);
+            }
+        }
+        if (restarted.addAll(data.outdatedBy(restarted))) {
+            notice("restarting the other components, because etcd has other data");
+        }
+        if (!restarted.isEmpty()) {
+            components.restart(
+                    components.statuses().stream()
+                            .map(ComponentStatus::name)
+                            .filter(restarted::contains)
+                            .toList(),
+                    () -> {});
+        }
+    }
+
+    private void probe() {
+        Map<String, Active> asked = Map.copyOf(active);
+        if (asked.values().stream().noneMatch(Active::isUnready)
+                && System.nanoTime() - probedNanos < PROBE_WHEN_READY.toNanos()) {
+            return;
+        }
+        probedNanos = System.nanoTime();
+        for (ComponentHealth row :
+                HealthCheck.of(manifests.dir(), Remembered.read(manifests.dir())).all()) {
+            Active each = asked.get(row.name());
+            if (each != null && each.runs()) {
+                probed(each, row);
+            }
+        }
+    }
+
+    private synchronized void probed(Active each, ComponentHealth row) {
+        Objects.requireNonNull(each.run()).probed(row.healthy());
+        if (row.healthy() && closed.getCount() > 0) {
+            data.healthy(row.name());
+            manifests.keep(each.manifest());
+        }
+    }
+
+    /** Lets a ready cluster show its Pods. It works without them, so the wait has a limit. */
+    public void awaitMirrors(CompletableFuture<Void> stop) {
+        ProgressTimeout timeout = new ProgressTimeout(MIRROR_LIMIT);
+        while (active.values().stream()
+                .anyMatch(each -> each.runs() && !settled.contains(each.pod()))) {
+            if (stop.isDone() || timeout.exhausted() || !pause(LOOK.dividedBy(10))) {
+                return;
+            }
+        }
+    }
+
+    @Override
+    public List<StaticPod> pods() {
+        return active.values().stream().map(Active::pod).toList();
+    }
+
+    @Override
+    public void settled(List<StaticPod> pods) {
+        settled = pods;
+    }
+
+    @Override
+    public void notice(String sentence) {
+        if (closed.getCount() > 0) {
+            notices.accept(sentence);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed.countDown();
+    }
+}

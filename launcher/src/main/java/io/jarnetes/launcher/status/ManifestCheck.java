@@ -1,0 +1,119 @@
+package io.jarnetes.launcher.status;
+
+import io.jarnetes.launcher.ComponentStatus;
+import io.jarnetes.launcher.ComponentStatus.State;
+import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.directory.MemberSlot;
+import io.jarnetes.launcher.manifests.Manifest;
+import io.jarnetes.launcher.manifests.ManifestReview;
+import io.jarnetes.launcher.manifests.ManifestWriter;
+import io.jarnetes.launcher.manifests.Manifests;
+import io.jarnetes.launcher.text.ShellSyntax;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds manifests that are missing or invalid, and edits since which a component is unhealthy. */
+record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
+
+    /**
+     * With a wrong one of these, a component runs but never works. Otherwise it may be starting.
+     */
+    private static final Pattern CONNECTION =
+            Pattern.compile(
+                    "--[\\w-]*(servers|urls|port|address|kubeconfig|(ca|cert|key)-?file|identity)=");
+
+    /**
+     * @param edits false if something else explains unhealthy components
+     */
+    void run(boolean edits) {
+        List<CommandLines.Line> lines =
+                seen.survey().lines().all().stream()
+                        .filter(CommandLines.Line::hasManifest)
+                        .toList();
+        List<Manifest> files = manifests.files();
+        new ManifestReview(manifests)
+                .warnings(files, lines.stream().map(CommandLines.Line::component).toList())
+                .forEach(seen.table()::remark);
+        for (CommandLines.Line line : lines) {
+            String name = line.component();
+            Manifest manifest = Manifests.chosen(files).get(name);
+            if (manifest == null || !manifest.isValid()) {
+                if (Files.exists(manifests.lastHealthy(name))) {
+                    add(
+                            name,
+                            manifests.lack(name),
+                            manifest == null ? manifests.file(name) : manifest.file(),
+                            true);
+                }
+            } else if (!seen.table().healthy()) {
+                if (edits && !healthy(name)) {
+                    checkEdits(name, manifest);
+                }
+                // A component can be healthy with a flag that breaks the others.
+                if (!found.explains(name)) {
+                    new ManifestWriter(manifests)
+                            .overruled(manifest)
+                            .ifPresent(seen.table()::remark);
+                }
+            }
+        }
+    }
+
+    private void checkEdits(String name, Manifest manifest) {
+        String edits = String.join(", ", new ManifestReview(manifests).suspects(manifest));
+        ComponentStatus status = seen.status(name);
+        if (edits.isEmpty() || status.state() == State.STOPPED || !seen.fault(name).isEmpty()) {
+            return;
+        }
+        String since = " since %s has %s".formatted(manifest.fileName(), edits);
+        // In a crash loop, it runs for a moment now and then.
+        boolean blamed =
+                Stream.of(edits.split("[ ,=]"))
+                        .anyMatch(word ->
+                                word.startsWith("--") && status.lastReason().contains(word));
+        if ((status.state() != State.RUNNING || blamed) && !ComponentCheck.isVictim(status)) {
+            add(name, name + " fails" + since + ": " + status.lastReason(), manifest.file(), true);
+        } else if (MemberSlot.isName(name)
+                || healthy(name.equals("kube-apiserver") ? "etcd-.*" : "kube-apiserver")) {
+            add(
+                    name,
+                    name + " isn't healthy" + since,
+                    manifest.file(),
+                    CONNECTION.matcher(edits).find());
+        }
+    }
+
+    private boolean healthy(String names) {
+        return seen.table().rows().stream()
+                .anyMatch(row ->
+                        row.name().matches(names)
+                                && row.healthy()
+                                && seen.status(row.name()).state() == State.RUNNING);
+    }
+
+    private void add(String name, String cause, Path file, boolean certain) {
+        ShellSyntax shell = ShellSyntax.current();
+        List<String> commands = new ArrayList<>();
+        if (Files.notExists(manifests.folder())
+                && found.all().stream().noneMatch(each -> each.kind().equals("manifest"))) {
+            commands.add("mkdir " + shell.quoted(manifests.folder()));
+        }
+        commands.add(shell.copy(manifests.lastHealthy(name), file));
+        boolean member = MemberSlot.isName(name);
+        long running =
+                seen.survey().lines().members().stream()
+                        .filter(each -> !each.name().equals(name) && !found.explains(each.name()))
+                        .count();
+        boolean needed = !member || 2 * running <= seen.survey().lines().members().size();
+        String effect =
+                !member
+                        ? ComponentCheck.effect(name)
+                        : needed ? "etcd can't serve the API server" : "etcd lacks a member";
+        found.explain(name);
+        found.add(new Finding("manifest", cause, List.of(effect), commands), certain && needed);
+    }
+}

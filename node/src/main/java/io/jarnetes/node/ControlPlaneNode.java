@@ -1,0 +1,102 @@
+package io.jarnetes.node;
+
+import io.jarnetes.base.Invocation;
+import io.jarnetes.base.Program;
+import io.jarnetes.base.log.KlogLog;
+import io.jarnetes.base.log.Log;
+import io.jarnetes.kubeclient.ApiClient;
+import io.jarnetes.kubeclient.Resource;
+import io.jarnetes.kubemodel.Json;
+import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.objects.Pod;
+import io.jarnetes.net.kubeconfig.KubeConfig;
+import io.jarnetes.node.SimulatedNodesConfig.SimulatedNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A simulated node that also shows static Pods, with the role and taint that kubeadm gives it. */
+public final class ControlPlaneNode implements Program {
+
+    public static final String NAME = "controlplane";
+
+    private static final String ROLE = "node-role.kubernetes.io/control-plane";
+
+    /** Gives addresses that no node of {@link NodeProgram} has. */
+    private static final int INDEX = 250;
+
+    /** Owns the static Pods, which run whether or not the node does. */
+    public interface Source {
+
+        List<StaticPod> pods();
+
+        /**
+         * Called after each round in which these Pods' mirrors were found ready, or were refused.
+         */
+        void settled(List<StaticPod> pods);
+
+        void notice(String sentence);
+    }
+
+    private final Path kubeconfig;
+    private final Path administrator;
+    private final boolean checkPods;
+    private final Source source;
+
+    /**
+     * @param administrator the kubeconfig that creates the Node: no node may give itself a role
+     */
+    public ControlPlaneNode(Path kubeconfig, Path administrator, boolean checkPods, Source source) {
+        this.kubeconfig = kubeconfig;
+        this.administrator = administrator;
+        this.checkPods = checkPods;
+        this.source = source;
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public int run(Invocation invocation) throws IOException {
+        Log log = new KlogLog(invocation.err(), false, 0, "node.go:1");
+        SimulatedNode node = new SimulatedNode(NAME, INDEX, KubeConfig.load(kubeconfig, log), this);
+        var config =
+                new SimulatedNodesConfig(
+                        List.of(node), SimulatedNodesConfig.KUBELET_VERSION, null, checkPods);
+        try (SimulatedNodes running = SimulatedNodes.start(config, invocation.time(), log)) {
+            return running.awaitExit(invocation.stop());
+        }
+    }
+
+    Source source() {
+        return source;
+    }
+
+    KubeObject register(ObjectNode node, Log log) {
+        node.withObjectProperty("metadata").withObjectProperty("labels").put(ROLE, "");
+        node.withObjectProperty("spec")
+                .putArray("taints")
+                .add(Json.of("key", ROLE, "effect", "NoSchedule"));
+        try (ApiClient client =
+                ApiClient.connect(KubeConfig.loadAdministrator(administrator, log), "jarnetes")) {
+            return client.create(Resource.NODES, "", node);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The static Pod of a mirror, if a real program runs in it. */
+    Optional<StaticPod> real(KubeObject mirror) {
+        return source.pods().stream()
+                .filter(pod ->
+                        pod.isReal()
+                                && pod.mirror().key().equals(mirror.key())
+                                && Pod.isMirror(mirror.tree()))
+                .findFirst();
+    }
+}
