@@ -1,6 +1,6 @@
 import { after, describe } from "node:test";
 import { access } from "./access.js";
-import { findings } from "./findings.js";
+import { findings, lostCertificates } from "./findings.js";
 import { lessons } from "./lessons.js";
 import { raft } from "./raft.js";
 import { registry } from "./registry.js";
@@ -11,9 +11,19 @@ import { openWorkshop } from "./support/workshop.js";
 
 const workshop = await openWorkshop();
 
-// Raft's faults come last.
+// The faults of etcd come last.
 describe("the console in Chromium", () => {
   after(workshop.close);
-  for (const scenarios of [ripple, findings, registry, lessons, shell, access, standalone, raft])
+  for (const scenarios of [
+    ripple,
+    findings,
+    registry,
+    lessons,
+    shell,
+    access,
+    standalone,
+    raft,
+    lostCertificates,
+  ])
     scenarios(workshop);
 });

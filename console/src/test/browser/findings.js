@@ -26,3 +26,18 @@ export function findings({ browser, cluster, tab }) {
     await guest.seeNo(".finding-list");
   });
 }
+
+/** @param {import("./support/workshop.js").Workshop} workshop */
+export function lostCertificates({ cluster, tab, page }) {
+  scenariosIn(tab)("A lost CA is named, and the views go on with the new one", async () => {
+    await cluster.shell("rm jarnetes-data/pki/etcd/ca.*");
+    await tab.visit("registry");
+    await tab.click(".root-cause", "etcd/ca");
+    const commands = page.locator(".finding-list dl:first-child code");
+    await commands.first().waitFor();
+    await cluster.shell((await commands.allTextContents()).join("\n"));
+    await tab.seeNo(".root-cause", "etcd/ca");
+    await cluster.shell("for try in 1 2 3 4 5; do etcdctl put certified yes && break; done");
+    await tab.see(".tree a", "certified");
+  });
+}
