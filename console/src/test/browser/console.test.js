@@ -1,6 +1,6 @@
 import { after, describe } from "node:test";
 import { access } from "./access.js";
-import { findings, lostCertificates } from "./findings.js";
+import { findings } from "./findings.js";
 import { lessons } from "./lessons.js";
 import { raft } from "./raft.js";
 import { registry } from "./registry.js";
@@ -14,16 +14,6 @@ const workshop = await openWorkshop();
 // The faults of etcd come last.
 describe("the console in Chromium", () => {
   after(workshop.close);
-  for (const scenarios of [
-    ripple,
-    findings,
-    registry,
-    lessons,
-    shell,
-    access,
-    standalone,
-    raft,
-    lostCertificates,
-  ])
+  for (const scenarios of [ripple, registry, lessons, shell, access, standalone, raft, findings])
     scenarios(workshop);
 });

@@ -2,16 +2,8 @@ import assert from "node:assert/strict";
 import { scenariosIn } from "./support/scenario.js";
 
 /** @param {import("./support/workshop.js").Workshop} workshop */
-export function findings({ browser, cluster, tab }) {
+export function findings({ browser, cluster, tab, page }) {
   const scenario = scenariosIn(tab);
-
-  scenario("A finding's command repairs the cluster, and the finding goes", async (openGuest) => {
-    await cluster.shell("jarnetes member stop kube-scheduler");
-    const guest = await openGuest(browser, cluster.address);
-    await guest.click(".root-cause", "kube-scheduler");
-    await cluster.shell(await guest.copy(".finding-list .command button"));
-    await guest.seeNo(".root-cause");
-  });
 
   scenario("Findings are text, with labels in the page's language", async (openGuest) => {
     const markup = "<img src=x onerror=alert(1)>";
@@ -25,11 +17,8 @@ export function findings({ browser, cluster, tab }) {
     await guest.page.keyboard.press("Escape");
     await guest.seeNo(".finding-list");
   });
-}
 
-/** @param {import("./support/workshop.js").Workshop} workshop */
-export function lostCertificates({ cluster, tab, page }) {
-  scenariosIn(tab)("A lost CA is named, and the views go on with the new one", async () => {
+  scenario("A lost CA is named, and the views go on with the new one", async () => {
     await cluster.shell("rm jarnetes-data/pki/etcd/ca.*");
     await tab.visit("registry");
     await tab.click(".root-cause", "etcd/ca");

@@ -13,7 +13,6 @@ import io.jarnetes.etcd.proto.etcdserverpb.AuthenticateRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthenticateResponse;
 import io.jarnetes.etcd.rpc.wire.Code;
 import io.jarnetes.etcd.rpc.wire.Framing;
-import io.jarnetes.etcd.rpc.wire.Silence;
 import io.jarnetes.etcd.rpc.wire.Timeouts;
 import java.util.HashMap;
 import java.util.List;
@@ -50,13 +49,7 @@ public final class Client implements AutoCloseable {
         this.log = log;
         List<Endpoint> endpoints = config.endpoints().stream().map(Endpoint::parse).toList();
 
-        connections =
-                new Connections(
-                        endpoints,
-                        new Dialer(
-                                security(config, endpoints.getFirst()),
-                                Silence.clientInterval(config.keepAliveTime()),
-                                config.keepAliveTimeout()));
+        connections = new Connections(endpoints, new Dialers(config, endpoints.getFirst()));
         target =
                 "etcd-endpoints://0x%x/%s"
                         .formatted(System.identityHashCode(this), endpoints.getFirst().authority());

@@ -23,16 +23,16 @@ final class Connections implements AutoCloseable {
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
 
     private final List<Endpoint> endpoints;
-    private final Dialer dialer;
+    private final Dialers dialers;
     private final List<BlockingConnection> open = new ArrayList<>();
     private int dialling;
     private int turn;
     private boolean closed;
     private @Nullable String problem;
 
-    Connections(List<Endpoint> endpoints, Dialer dialer) {
+    Connections(List<Endpoint> endpoints, Dialers dialers) {
         this.endpoints = endpoints;
-        this.dialer = dialer;
+        this.dialers = dialers;
     }
 
     /**
@@ -74,7 +74,7 @@ final class Connections implements AutoCloseable {
 
     private @Nullable BlockingConnection dial(Endpoint endpoint, Deadline deadline) {
         try {
-            BlockingConnection connection = dialer.dial(endpoint, deadline);
+            BlockingConnection connection = dialers.current().dial(endpoint, deadline);
             synchronized (this) {
                 if (!closed) {
                     open.add(connection);

@@ -6,7 +6,6 @@ import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.etcd.ctl.client.ClientException;
 import io.jarnetes.etcd.ctl.client.ClientLog;
 import io.jarnetes.etcd.ctl.client.Method;
-import io.jarnetes.etcd.ctl.client.Security;
 import io.jarnetes.etcd.ctl.etcdctl.session.Methods;
 import io.jarnetes.etcd.ctl.reader.StoreReader.Position;
 import io.jarnetes.etcd.ctl.rpc.BlockingCall;
@@ -17,12 +16,9 @@ import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.ResponseHeader;
 import io.jarnetes.etcd.proto.mvccpb.KeyValue;
 import io.jarnetes.text.pem.TlsException;
-import java.io.File;
 import java.io.OutputStream;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The connection to one member, with a thread that asks it every second how far it is. */
@@ -36,7 +32,6 @@ final class PolledMember implements AutoCloseable {
     private volatile @Nullable Client client;
     private volatile @Nullable Answer answer;
     private volatile String problem = "no answer";
-    private List<Long> certificateTimes = List.of();
 
     /**
      * @param earlierRevision that of the answer before, which a healthy peer has reached by now
@@ -70,8 +65,10 @@ final class PolledMember implements AutoCloseable {
 
     private void ask() {
         try {
-            if (answer == null) {
-                connect();
+            if (client == null) {
+                client =
+                        new Client(
+                                config, new ClientLog(OutputStream.nullOutputStream(), false, ""));
             }
             RangeRequest request = range(FIRST_KEY, 0).setCountOnly(true).build();
             ResponseHeader header =
@@ -87,26 +84,6 @@ final class PolledMember implements AutoCloseable {
             problem = "no answer";
         } catch (ClientException | ReadException | TlsException e) {
             failed(e);
-        }
-    }
-
-    /** A client reads its certificates once, so it is replaced when they have been repaired. */
-    private void connect() {
-        Security tls = config.security();
-        List<Long> modified =
-                tls == null
-                        ? List.of()
-                        : Stream.of(tls.certificate(), tls.key(), tls.authorities())
-                                .filter(name -> !name.isEmpty())
-                                .map(name -> new File(name).lastModified())
-                                .toList();
-        Client old = client;
-        if (old == null || !modified.equals(certificateTimes)) {
-            client = new Client(config, new ClientLog(OutputStream.nullOutputStream(), false, ""));
-            certificateTimes = modified;
-            if (old != null) {
-                old.close();
-            }
         }
     }
 
