@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -35,7 +36,7 @@ public final class Credentials {
     private final PkiOptions pkiOptions;
     private final List<String> hosts;
     private final Optional<String> remoteServer;
-    private volatile boolean damaged;
+    private volatile CompletableFuture<Boolean> damaged = CompletableFuture.completedFuture(false);
 
     /**
      * @param inLab see {@link LabContainer}
@@ -109,7 +110,6 @@ public final class Credentials {
                 notice.accept(String.valueOf(e.getMessage()));
             }
         }
-        damaged = hasFaults();
     }
 
     private void createEncryptionConfig(Consumer<String> notice) {
@@ -141,12 +141,19 @@ public final class Credentials {
         return !cluster.faults(false).isEmpty();
     }
 
+    /** Checks the files while the components start, so that these don't wait for it. */
+    void startCheck() {
+        damaged =
+                CompletableFuture.supplyAsync(
+                        this::hasFaults, task -> Thread.ofPlatform().daemon().start(task));
+    }
+
     /** Whether the start has found damage that is still there. */
     boolean awaitsRepair() {
-        if (damaged && !hasFaults()) {
-            damaged = false;
+        if (damaged.join() && !hasFaults()) {
+            damaged = CompletableFuture.completedFuture(false);
         }
-        return damaged;
+        return damaged.join();
     }
 
     /** Keeps the encryption keys with which the API server is about to start. */

@@ -351,6 +351,9 @@ public final class RunningCluster implements AutoCloseable {
                             || (RestartPolicy.blamesFlags(options, name, error)
                                     && (staticPods == null || !staticPods.isEdited(name))));
         }
+        if (!directory.isFresh()) {
+            credentials.startCheck();
+        }
         components.startAll();
         if (staticPods != null) {
             staticPods.watch();
