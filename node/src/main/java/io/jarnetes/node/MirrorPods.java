@@ -47,6 +47,13 @@ final class MirrorPods {
         this.address = address;
     }
 
+    /** How an event names any Pod. kubectl finds those of a mirror by its static Pod's hash. */
+    static ObjectNode reference(KubeObject pod, String fieldPath) {
+        ObjectNode reference = EventRecorder.reference(pod, fieldPath);
+        Trees.putUnlessEmpty(reference, "uid", pod.annotation(Pod.MIRROR));
+        return reference;
+    }
+
     /** False for the mirrors of real programs, and for outdated ones. For any thread. */
     boolean isSimulated(Pod pod) {
         return !Pod.isMirror(pod.tree())
@@ -105,7 +112,9 @@ final class MirrorPods {
                                 .put("controller", true));
         try {
             KubeObject created = client.create(Resource.PODS, wanted.mirror().namespace(), pod);
-            wanted.warnings().forEach(text -> events.warning(created, "Manifest", text));
+            wanted.warnings()
+                    .forEach(text ->
+                            events.record(reference(created, ""), "Warning", "Manifest", "", text));
             refused.remove(wanted);
         } catch (ApiException e) {
             if (e.code() != 0 && !e.alreadyExists() && refused.add(wanted)) {
@@ -124,10 +133,15 @@ final class MirrorPods {
         JsonNode before = pod.status().at("/containerStatuses/0");
         JsonNode after = status.at("/containerStatuses/0");
         if (!after.path("containerID").equals(before.path("containerID"))) {
-            events.normal(pod, "Started", "Container started");
+            events.record(reference(pod, ""), "Normal", "Started", "", "Container started");
         }
         if (after.path("state").has("waiting") && !Trees.same(before, after)) {
-            events.warning(pod, "BackOff", "Back-off restarting failed container");
+            events.record(
+                    reference(pod, ""),
+                    "Warning",
+                    "BackOff",
+                    "",
+                    "Back-off restarting failed container");
         }
     }
 }

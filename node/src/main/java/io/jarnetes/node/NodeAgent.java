@@ -251,7 +251,7 @@ final class NodeAgent implements AutoCloseable {
             }
             remember(pod, memory);
             for (PodEvents.Event event : step.events()) {
-                ObjectNode about = EventRecorder.reference(pod, event.fieldPath());
+                ObjectNode about = MirrorPods.reference(pod, event.fieldPath());
                 events.record(about, event.type(), event.reason(), "", event.message());
             }
             if (step.remove()) {

@@ -49,7 +49,18 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
                             manifest == null ? manifests.file(name) : manifest.file(),
                             true);
                 }
-            } else if (!seen.table().healthy()) {
+            } else if (seen.table().healthy()) {
+                // The answers may still be those of the run before the edit.
+                if (!new ManifestReview(manifests).suspects(manifest).isEmpty()) {
+                    found.add(
+                            new Finding(
+                                    "starting",
+                                    manifest.fileName()
+                                            + " has changed, and isn't known to work yet",
+                                    List.of(),
+                                    List.of(seen.cures().jarnetes("status"))));
+                }
+            } else {
                 if (edits && !healthy(name)) {
                     checkEdits(name, manifest);
                 }

@@ -263,7 +263,7 @@ class FirstStartTest {
                 kubectl delete configmap precious
                 etcdutl snapshot restore /tmp/f --data-dir /var/lib/etcd-from-backup
                 sed -i "s| path: /var/lib/.*| path: /var/lib/etcd-from-backup|" /etc/kubernetes/manifests/etcd.yaml
-                until kubectl get configmap precious && jarnetes status; do sleep 1; done
+                until kubectl get configmap precious && jarnetes status; do [ $SECONDS -lt 240 ]; sleep 1; done
                 """
                         .formatted(COURSES_BACKUP);
         assertThat(student.ok(TOOLS + "bash -ec '" + restore + "'"))

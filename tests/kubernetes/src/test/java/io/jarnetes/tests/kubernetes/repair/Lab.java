@@ -126,7 +126,7 @@ final class Lab {
         Matcher eval = EVAL.matcher(line);
         if (eval.matches()) {
             Tools.Result exports = ours(eval.group(1));
-            assertThat(exports.status()).as("%s", exports.output()).isZero();
+            assertThat(exports.status()).as("%s%s", exports.output(), this).isZero();
             env.putAll(Tools.ofEnv(exports.output()).variables());
             return exports;
         }

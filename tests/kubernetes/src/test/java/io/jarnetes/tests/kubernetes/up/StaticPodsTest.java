@@ -82,9 +82,10 @@ class StaticPodsTest {
                         + " | { read && sed -i s/--v=0/--nonsense/ manifests/kube-scheduler.yaml && cat; }");
         await(K + "get pod " + SCHEDULER, "0/1 +CrashLoopBackOff +[1-9]");
         await(K + "logs " + SCHEDULER, "unknown flag: --nonsense");
-        ok("sed -i 's/- kube-scheduler/- touch/' manifests/kube-scheduler.yaml");
+        ok("sed -i 's/- kube-scheduler/- touch/; s/image: /&x/' manifests/kube-scheduler.yaml");
         await(K + "describe pod " + SCHEDULER, "StartError\\s+Message: +exec: \"touch\"");
 
+        await(K + "describe pod " + SCHEDULER, "Warning +Manifest .*no effect.*image");
         ok("mv manifests/kube-scheduler.yaml .");
         await(K + "get pod " + SCHEDULER, "NotFound");
         assertThat(jarnetes(1, "member", "start", "kube-scheduler")).contains("no manifest");
