@@ -1,8 +1,10 @@
 package io.jarnetes.launcher.status;
 
+import io.jarnetes.kubemodel.Json;
 import io.jarnetes.launcher.cluster.ComponentHealth;
 import io.jarnetes.launcher.cluster.StatusTable;
 import io.jarnetes.launcher.cluster.Survey;
+import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.network.ApiProbe;
@@ -37,6 +39,8 @@ public final class Diagnosis {
         CompletableFuture<List<Finding>> files =
                 Survey.aside(() -> CertificateCheck.findings(dir, false));
         try (Survey survey = new Survey(dir, Remembered.read(dir))) {
+            survey.prefetch(ObjectCheck.PATHS);
+            survey.prefetch(AdmissionCheck.PATHS);
             Diagnosis diagnosis = new Diagnosis(Evidence.gather(dir, survey));
             diagnosis.check(
                     diagnosis.table().healthy()
@@ -49,7 +53,15 @@ public final class Diagnosis {
 
     /** Also compares the members' databases, which is only for a process beside the cluster's. */
     public static Diagnosis withMembersData(Path dir) {
+        Thread.ofPlatform().daemon().start(() -> warmUp(dir));
         return of(dir, true);
+    }
+
+    /** In a new JVM, the first file lock and the first JSON take as long as all TLS handshakes. */
+    private static void warmUp(Path dir) {
+        var _ = Json.bytes(Json.parse("{}"));
+        // A member that starts meanwhile waits for this lock.
+        var _ = MemberData.isInUse(dir.resolve("etcd-1"));
     }
 
     private void check(List<Finding> certificates, boolean membersData) {
@@ -71,10 +83,6 @@ public final class Diagnosis {
         ComponentCheck components = new ComponentCheck(seen, found);
         // Without this, each further request could wait for the whole time limit.
         boolean answers = survey.get(Survey.NODES).code() != 0;
-        if (answers) {
-            survey.prefetch(ObjectCheck.PATHS);
-            survey.prefetch(AdmissionCheck.PATHS);
-        }
         boolean etcdWorks = new MemberCheck(seen, found, components).run(membersData);
         if (!found.blocked()) {
             new EtcdRefusals(seen, found).run();
