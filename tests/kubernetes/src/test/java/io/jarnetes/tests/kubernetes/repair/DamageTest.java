@@ -177,6 +177,8 @@ class DamageTest {
 
     /** Repairs end at the first healthy status, so a Deployment must work from then on. */
     private static void pair(Lab lab, List<Damage> two, boolean restart) throws Exception {
+        // After the first damage, the second might wait for this in vain.
+        lab.type("pki_settled");
         for (String command : two.getFirst().commands()) {
             lab.type(command);
         }
