@@ -3,11 +3,9 @@ package io.jarnetes.launcher.status;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.network.Answer;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +29,7 @@ final class AdmissionCheck {
     private final Evidence seen;
     private final Findings found;
     private final List<Webhook> webhooks = new ArrayList<>();
-    private final Set<String> blamed = new HashSet<>();
+    private final Map<List<String>, Finding> blamed = new HashMap<>();
     private Map<String, String> podSelector = Map.of();
 
     AdmissionCheck(Evidence seen, Findings found) {
@@ -128,7 +126,7 @@ final class AdmissionCheck {
                     binding == null
                             ? seen.cures().kubectl("delete", kind, policy.group(2))
                             : seen.cures().kubectl("delete", kind + "binding", binding);
-            found.add(
+            add(
                     new Finding(
                             "admission-policy",
                             policy.group(),
@@ -139,7 +137,7 @@ final class AdmissionCheck {
         }
         Matcher quota = Pattern.compile("(?:exceeded|failed) quota: ([^,:]+).*").matcher(text);
         if (quota.find()) {
-            found.add(
+            add(
                     new Finding(
                             "quota",
                             "a ResourceQuota of the namespace default refuses new workloads: "
@@ -160,25 +158,27 @@ final class AdmissionCheck {
     }
 
     private void blame(Webhook webhook, String message, Trials.Trial trial) {
-        blamed.add(webhook.configuration());
         // On real workers, the webhook's own Pods may be about to start.
         boolean mayHeal =
                 seen.survey().options().workers().enabled() && !message.endsWith("not found");
         String why = webhook.silence(seen.survey()).orElse("refuses requests: " + message);
-        found.add(webhook.finding(why, trial.effect(), seen.cures()), trial.awaited() && !mayHeal);
+        add(webhook.finding(why, trial.effect(), seen.cures()), trial.awaited() && !mayHeal);
+    }
+
+    /** One rule may refuse each write in other words, but can be deleted only once. */
+    private void add(Finding finding, boolean blocks) {
+        Finding first = blamed.computeIfAbsent(finding.commands(), _ -> finding);
+        found.add(first.withEffects(finding.effects()), blocks);
     }
 
     /** Those that no trial has met. */
     void deadWebhooks() {
+        String effect = "the writes that it checks fail until its server runs, or it is deleted";
         for (Webhook webhook : webhooks) {
-            Optional<String> silence = webhook.silence(seen.survey());
-            if (silence.isPresent() && blamed.add(webhook.configuration())) {
-                found.add(
-                        webhook.finding(
-                                silence.get(),
-                                "the writes that it checks fail until its server runs, or it is deleted",
-                                seen.cures()));
-            }
+            webhook.silence(seen.survey())
+                    .map(why -> webhook.finding(why, effect, seen.cures()))
+                    .filter(finding -> !blamed.containsKey(finding.commands()))
+                    .ifPresent(finding -> add(finding, false));
         }
     }
 }

@@ -26,14 +26,10 @@ record Webhook(String kind, String owner, JsonNode tree) {
         return Trees.text(tree, "name");
     }
 
-    String configuration() {
-        return kind + "/" + owner;
-    }
-
     Finding finding(String why, String effect, Cures cures) {
         return new Finding(
                 "webhook",
-                "the webhook %s of %s %s".formatted(name(), configuration(), why),
+                "the webhook %s of %s/%s %s".formatted(name(), kind, owner, why),
                 List.of(effect),
                 List.of(cures.kubectl("delete", kind, owner)));
     }
