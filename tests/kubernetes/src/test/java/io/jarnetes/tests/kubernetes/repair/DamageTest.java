@@ -7,7 +7,6 @@ import io.jarnetes.tests.support.Sample;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
@@ -79,7 +78,6 @@ class DamageTest {
 
     private static String play(Case each) throws IOException {
         Lab lab = new Lab(home, each.flags());
-        long t0 = System.nanoTime(); // DEBUG
         try {
             lab.start();
             lab.connect();
@@ -87,23 +85,8 @@ class DamageTest {
             deploy(lab, "old");
             lab.until("the new cluster is healthy", () -> lab.findings().isEmpty());
             each.steps().play(lab, lab.type(OLD_OBJECTS));
-            System.out.println(
-                    "@@PASS "
-                            + each.name()
-                            + " "
-                            + (System.nanoTime() - t0) / 1_000_000_000
-                            + "s\n"
-                            + lab); // DEBUG
             return each.name();
         } catch (Exception | AssertionError e) {
-            System.out.println(
-                    "@@FAIL "
-                            + each.name()
-                            + " "
-                            + e
-                            + (e instanceof Exception
-                                    ? Arrays.toString(e.getStackTrace())
-                                    : "")); // DEBUG
             throw new AssertionError(each.name(), e);
         } finally {
             lab.delete();
