@@ -1,5 +1,7 @@
 package io.jarnetes.launcher.up;
 
+import java.util.List;
+import java.util.stream.Stream;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
@@ -61,6 +63,13 @@ public record ReadyWait(
         }
     }
 
+    /** A probe keeps the certificates that it has read, so it must be replaced when they are. */
+    private List<Long> certificateDates() {
+        return Stream.of("ca", "admin")
+                .map(name -> credentials.pki().certificate(name).toFile().lastModified())
+                .toList();
+    }
+
     /** Checks everything anew, because a repair may replace certificates or all data. */
     private boolean readyBefore(CompletableFuture<?> over, StallWatch watch, long pauseNanos) {
         PkiDirectory pki = credentials.pki();
@@ -68,6 +77,7 @@ public record ReadyWait(
         AtomicReference<Runnable> abort = new AtomicReference<>(() -> {});
         var _ = over.thenRun(() -> Objects.requireNonNull(abort.get()).run());
         while (!over.isDone()) {
+            List<Long> certificates = certificateDates();
             try (ApiProbe api =
                             ApiProbe.administrator(lines.apiserverUrl(), pki, ApiProbe.STARTING);
                     EtcdProbe etcd =
@@ -87,11 +97,12 @@ public record ReadyWait(
                                 lines,
                                 directory.identity(),
                                 watch);
-                while (!over.isDone()
-                        && !(readiness.look() && components.waiting().isEmpty() && keysWork(api))) {
+                while (!over.isDone() && certificates.equals(certificateDates())) {
+                    if (readiness.look() && components.waiting().isEmpty() && keysWork(api)) {
+                        return !over.isDone();
+                    }
                     LockSupport.parkNanos(pauseNanos);
                 }
-                return !over.isDone();
             } catch (UserException | TlsException | IllegalStateException e) {
                 // The probes' own certificates are damaged.
                 watch.cannotCheck(Sentence.of(e));
