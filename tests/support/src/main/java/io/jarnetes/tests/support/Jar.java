@@ -123,6 +123,7 @@ public final class Jar implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly();
+        // A process that still writes would keep its temporary folder from being deleted.
+        process.destroyForcibly().onExit().join();
     }
 }

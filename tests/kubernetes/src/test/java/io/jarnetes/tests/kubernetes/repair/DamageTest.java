@@ -83,6 +83,7 @@ class DamageTest {
             lab.connect();
             lab.type("kubectl create secret generic old --from-literal=a=b");
             deploy(lab, "old");
+            lab.type("pki_settled");
             lab.until("the new cluster is healthy", () -> lab.findings().isEmpty());
             each.steps().play(lab, lab.type(OLD_OBJECTS));
             return each.name();
@@ -112,8 +113,7 @@ class DamageTest {
         } else {
             lab.until(
                     "status finds " + expected,
-                    () -> lab.findings().stream().limit(1).anyMatch(first -> is(first, expected)));
-            assertThat(lab.status().toString()).contains(damage.field("says"));
+                    () -> lab.findings().stream().limit(1).anyMatch(first -> is(first, expected)) && lab.status().toString().contains(damage.field("says")));
             for (JsonNode finding : Trees.items(lab.status(), "findings")) {
                 if (is(finding, expected)) {
                     lab.newShell();
@@ -160,8 +160,6 @@ class DamageTest {
 
     /** Repairs end at the first healthy status, so a Deployment must work from then on. */
     private static void pair(Lab lab, List<Damage> two, boolean restart) throws Exception {
-        // After the first damage, the second might wait for this in vain.
-        lab.type("pki_settled");
         for (String command : two.getFirst().commands()) {
             lab.type(command);
         }

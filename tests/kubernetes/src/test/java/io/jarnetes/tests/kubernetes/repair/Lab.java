@@ -63,6 +63,7 @@ final class Lab {
                         "--members=1",
                         "--etcd-arg=unsafe-no-fsync"));
         flags.addAll(more);
+        own.putAll(Tools.ofEnv(Tools.PATIENT_ETCDCTL).variables());
         own.put("D", dir.toString());
         own.put("PORT", String.valueOf(TestPorts.take(1).getFirst()));
         own.put("KUBECACHEDIR", dir.resolveSibling("cache").toString());
@@ -79,7 +80,7 @@ final class Lab {
         ended =
                 CompletableFuture.runAsync(
                         () -> up(invocation), task -> Thread.ofPlatform().start(task));
-        until("up is ready or names a cause", () -> upSays("ready in ") || upSays("Cause: "));
+        until("up is ready or names a cause", () -> upSays("\nready in ") || upSays("Cause: "));
     }
 
     private static void up(Invocation invocation) {

@@ -63,7 +63,7 @@ final class MemberLab implements AutoCloseable {
 
     void crashAndAwaitReady() throws IOException {
         crash();
-        await("ready in ");
+        await("\nready in ");
     }
 
     Tools tools() throws IOException {
@@ -160,7 +160,7 @@ final class MemberLab implements AutoCloseable {
 
     /** Writes an object, and checks that no earlier one is lost. */
     void write() throws IOException {
-        await("ready in ");
+        await("\nready in ");
         String name = "write-" + written.size();
         tools().until(
                         "kubectl --request-timeout=10s create configmap " + name,

@@ -141,10 +141,10 @@ class StaticPodsTest {
                                 + TestPorts.take(1).getFirst());
         String id = added.strip().split(" +", -1)[1];
         jarnetes(0, "member", "start", "etcd-2");
-        await("etcdctl member promote " + id, "promoted");
+        await("etcdctl member promote " + id, "promoted|(?m)promote a learner member$");
         await(K + "get pod etcd-2-controlplane", "1/1 +Running");
         assertThat(ok("ls manifests")).contains("etcd-2.yaml");
-        await("etcdctl member remove " + id, "removed");
+        await("etcdctl member remove " + id, "removed|member not found");
         await(K + "get pod etcd-2-controlplane", "NotFound");
         assertThat(ok("ls manifests")).doesNotContain("etcd-2.yaml");
         deploy("web");
@@ -160,7 +160,7 @@ class StaticPodsTest {
     }
 
     private void connect() throws IOException {
-        up.awaitOutput("ready in ");
+        up.awaitOutput("\nready in ");
         tools = Tools.ofEnv(Files.readString(home.resolve("jarnetes-data/jarnetes.env")));
     }
 
@@ -175,11 +175,11 @@ class StaticPodsTest {
     }
 
     private String ok(String command) {
-        return tools.ok("cd " + home + "/jarnetes-data; " + command);
+        return tools.ok(Tools.PATIENT_ETCDCTL + "cd " + home + "/jarnetes-data; " + command);
     }
 
     private void await(String command, String pattern) {
-        tools.until(command + " || true", Pattern.compile(pattern).asPredicate());
+        tools.until("timeout 30 " + command, Pattern.compile(pattern).asPredicate());
     }
 
     private String jarnetes(int status, String... words) throws IOException {

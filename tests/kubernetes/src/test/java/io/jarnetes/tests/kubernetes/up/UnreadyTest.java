@@ -79,7 +79,7 @@ class UnreadyTest {
         assertThat(saved).isNotEmptyFile();
         run(new MemberCommand(), "restart", "kube-scheduler");
 
-        tools("--allow-unready").ok("etcdctl alarm disarm");
+        tools("--allow-unready").ok(Tools.PATIENT_ETCDCTL + "etcdctl alarm disarm");
         tools("--wait=240").ok("kubectl create namespace repaired");
     }
 }
