@@ -178,9 +178,14 @@ final class Kubeconfig {
             return;
         }
         PemFiles.keepAside(file);
+        PemFiles.write(file, text(content, CONTEXT), true);
+    }
+
+    /** A new file, with a context of this name. */
+    static String text(Content content, String context) {
         StringBuilder text =
                 new StringBuilder(
-                        LAYOUT.formatted(
+                        LAYOUT.replace(CONTEXT, context).formatted(
                                 base64(content.authority()),
                                 content.server(),
                                 content.user(),
@@ -194,7 +199,7 @@ final class Kubeconfig {
                                                 ? ": \"" + value + "\""
                                                 : DATA + ": " + base64(value))
                                 .append('\n'));
-        PemFiles.write(file, text.toString(), true);
+        return text.toString();
     }
 
     private void update(Content content, boolean select) {

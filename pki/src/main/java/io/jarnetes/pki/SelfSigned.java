@@ -1,5 +1,6 @@
 package io.jarnetes.pki;
 
+import java.util.Map;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
@@ -43,12 +44,8 @@ public record SelfSigned(KeyPair keys, List<X509Certificate> chain) {
 
     /** A kubeconfig for a server on this machine that has this certificate. */
     public String kubeconfig(String context, String server, String user, String token) {
-        return Kubeconfig.withToken(
-                        new Kubeconfig.Context(context, "default"),
-                        server,
-                        user,
-                        PemFiles.pem(chain.getLast()),
-                        token)
+        String authority = PemFiles.pem(chain.getLast());
+        return Kubeconfig.text(new Kubeconfig.Content(server, authority, user, Map.of("token", token)), context)
                 .replace("    server: ", "    disable-compression: true\n    server: ");
     }
 
