@@ -185,11 +185,12 @@ final class Kubeconfig {
     static String text(Content content, String context) {
         StringBuilder text =
                 new StringBuilder(
-                        LAYOUT.replace(CONTEXT, context).formatted(
-                                base64(content.authority()),
-                                content.server(),
-                                content.user(),
-                                content.user()));
+                        LAYOUT.replace(CONTEXT, context)
+                                .formatted(
+                                        base64(content.authority()),
+                                        content.server(),
+                                        content.user(),
+                                        content.user()));
         new TreeMap<>(content.login())
                 .forEach((field, value) ->
                         text.append("    ")

@@ -1,6 +1,5 @@
 package io.jarnetes.pki;
 
-import java.util.Map;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
@@ -10,6 +9,7 @@ import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -45,7 +45,9 @@ public record SelfSigned(KeyPair keys, List<X509Certificate> chain) {
     /** A kubeconfig for a server on this machine that has this certificate. */
     public String kubeconfig(String context, String server, String user, String token) {
         String authority = PemFiles.pem(chain.getLast());
-        return Kubeconfig.text(new Kubeconfig.Content(server, authority, user, Map.of("token", token)), context)
+        return Kubeconfig.text(
+                        new Kubeconfig.Content(server, authority, user, Map.of("token", token)),
+                        context)
                 .replace("    server: ", "    disable-compression: true\n    server: ");
     }
 

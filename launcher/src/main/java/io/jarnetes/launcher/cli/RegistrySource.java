@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.cli;
 
-import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.base.Load;
 import io.jarnetes.base.flags.Flag;
@@ -12,6 +11,7 @@ import io.jarnetes.launcher.cluster.EtcdAccess;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.text.UserException;
 import java.io.File;
 import java.nio.file.Files;

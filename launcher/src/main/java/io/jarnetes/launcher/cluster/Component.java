@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.cluster;
 
-import java.util.function.Supplier;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
@@ -16,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /** One run of a program, on a thread of its own, with its output in a log file. */
 public final class Component {

@@ -49,7 +49,8 @@ public final class ExtraArgs {
         return args.stream()
                 .anyMatch(arg ->
                         error.matches("(?s)(.* )?--?" + Pattern.quote(arg.name()) + "\\b.*")
-                                || (arg.value().matches(".*[./\\\\].*") && error.contains(arg.value())));
+                                || (arg.value().matches(".*[./\\\\].*")
+                                        && error.contains(arg.value())));
     }
 
     /** The values of a flag that takes a list. */

@@ -1,9 +1,9 @@
 package io.jarnetes.launcher.up;
 
-import io.jarnetes.launcher.install.JvmFlags;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Logs;
+import io.jarnetes.launcher.install.JvmFlags;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
@@ -58,7 +58,10 @@ public final class Detached {
         return Boolean.getBoolean(PROPERTY);
     }
 
-    /** Returns 0 when the control plane is ready, 1 when it waits for a repair, and otherwise the status with which it ended. */
+    /**
+     * Returns 0 when the control plane is ready, 1 when it waits for a repair, and otherwise the
+     * status with which it ended.
+     */
     public int start() throws IOException {
         if (ProcessHandle.current().pid() == 1) {
             throw new UserException(

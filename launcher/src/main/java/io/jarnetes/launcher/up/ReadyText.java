@@ -55,21 +55,30 @@ public final class ReadyText {
      * @param causes what is wrong, with the commands that help
      */
     public static String notReady(
-            Path dir, String causes, String console, boolean inLab, ShellSyntax syntax, CommandName name) {
+            Path dir,
+            String causes,
+            String console,
+            boolean inLab,
+            ShellSyntax syntax,
+            CommandName name) {
         return """
 
-                %s
-                %s
+        %s
+        %s
 
-                %s:
-                  %s
-                %s%s %s stops it.
-                """
+        %s:
+          %s
+        %s%s %s stops it.
+        """
                 .formatted(
                         Detached.NOT_READY,
                         name.in(causes),
-                        inLab ? "To open a shell for these commands" : "To connect kubectl and etcdctl first",
-                        inLab ? "docker compose run --rm tools" : env(" --allow-unready", dir, syntax, name),
+                        inLab
+                                ? "To open a shell for these commands"
+                                : "To connect kubectl and etcdctl first",
+                        inLab
+                                ? "docker compose run --rm tools"
+                                : env(" --allow-unready", dir, syntax, name),
                         inLab ? "" : console,
                         Detached.STAYS,
                         Detached.isThisProcess() ? stopCommand(dir, syntax, name) : "Ctrl-C");

@@ -105,7 +105,9 @@ final class StallWatch implements Progress, AutoCloseable {
                 report(found.stream().map(Finding::text).collect(Collectors.joining("\n\n")));
             } else if (causes.isEmpty() && timeout.exhausted()) {
                 report(timeRanOut(timeout));
-            } else if (unexplained == LOOKS_BEFORE_LAST_ERROR && !lastError().isEmpty() && closed.getCount() > 0) {
+            } else if (unexplained == LOOKS_BEFORE_LAST_ERROR
+                    && !lastError().isEmpty()
+                    && closed.getCount() > 0) {
                 shown.notice("waiting for " + awaited + lastError());
             }
             previous = now;
@@ -116,7 +118,9 @@ final class StallWatch implements Progress, AutoCloseable {
         return new ProgressTimeout(STALL_LIMIT, () -> passed.size() + loadedClasses());
     }
 
-    /** Returns false when the watch is closed. A start that is only slow is spared the diagnosis. */
+    /**
+     * Returns false when the watch is closed. A start that is only slow is spared the diagnosis.
+     */
     private boolean awaitStall() {
         for (long classes = loadedClasses(); pause(); classes = loadedClasses()) {
             if (loadedClasses() - classes < CLASSES_OF_PROGRESS) {

@@ -1,7 +1,7 @@
 package io.jarnetes.launcher.up;
 
-import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.Progress;
+import io.jarnetes.launcher.text.CommandName;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.function.LongSupplier;

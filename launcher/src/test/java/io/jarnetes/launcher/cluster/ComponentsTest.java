@@ -1,20 +1,20 @@
 package io.jarnetes.launcher.cluster;
 
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.ComponentOptions;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
+import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
+import io.jarnetes.launcher.UpOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -157,7 +157,8 @@ class ComponentsTest {
     void whatIsBlamedOnAFlagForEtcd(String component, String flag, String error, boolean blamed) {
         UpOptions options =
                 UpOptions.usual(dir)
-                        .withComponents(new ComponentOptions(false, Map.of("etcd", List.of(flag)), true));
+                        .withComponents(
+                                new ComponentOptions(false, Map.of("etcd", List.of(flag)), true));
         assertThat(RestartPolicy.blamesFlags(options, component, error)).isEqualTo(blamed);
     }
 

@@ -20,7 +20,10 @@ class StartLogTest {
     private final ByteArrayOutputStream text = new ByteArrayOutputStream();
     private final AtomicLong nanos = new AtomicLong(7);
     private final StartLog log =
-            new StartLog(new PrintStream(text, true, StandardCharsets.UTF_8), nanos::get, new CommandName("jarnetes"));
+            new StartLog(
+                    new PrintStream(text, true, StandardCharsets.UTF_8),
+                    nanos::get,
+                    new CommandName("jarnetes"));
 
     private void pass(double seconds) {
         nanos.addAndGet((long) (seconds * 1e9));

@@ -1,12 +1,12 @@
 package io.jarnetes.tests.compose;
 
-import io.jarnetes.tests.support.Tools;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.TestPorts;
+import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.labs.Student;
 import io.jarnetes.tests.support.labs.WorkshopPorts;
 import java.io.IOException;
@@ -141,7 +141,8 @@ class FirstStartTest {
         String keys = variables + "etcdctl get /registry/configmaps/default --prefix --keys-only";
         student.ok(
                 variables
-                        + Tools.PATIENT_ETCDCTL + "etcdctl user add root:pw && etcdctl user grant-role root root && etcdctl auth enable");
+                        + Tools.PATIENT_ETCDCTL
+                        + "etcdctl user add root:pw && etcdctl user grant-role root root && etcdctl auth enable");
         student.ok("docker compose down");
         // The lab's own folder has the same data, and builds nothing again.
         assertThat(in("compose/06-all-in-one", "docker compose up -d")).doesNotContain("naming to");

@@ -17,8 +17,12 @@ import java.util.function.Predicate;
 /** A shell with upstream's kubectl and etcdctl, from {@link UpstreamPrograms}. */
 public final class Tools {
 
-    /** Export lines for a command that gets one try: etcdctl's limits are too short beside other tests. */
-    public static final String PATIENT_ETCDCTL = "export ETCDCTL_DIAL_TIMEOUT=25s\nexport ETCDCTL_COMMAND_TIMEOUT=25s\n";
+    /**
+     * Export lines for a command that gets one try: etcdctl's limits are too short beside other
+     * tests.
+     */
+    public static final String PATIENT_ETCDCTL =
+            "export ETCDCTL_DIAL_TIMEOUT=25s\nexport ETCDCTL_COMMAND_TIMEOUT=25s\n";
 
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(60);
     private static final Duration CONDITION_LIMIT = Duration.ofSeconds(240);

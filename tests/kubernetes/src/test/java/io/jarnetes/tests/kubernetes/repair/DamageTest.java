@@ -113,7 +113,9 @@ class DamageTest {
         } else {
             lab.until(
                     "status finds " + expected,
-                    () -> lab.findings().stream().limit(1).anyMatch(first -> is(first, expected)) && lab.status().toString().contains(damage.field("says")));
+                    () ->
+                            lab.findings().stream().limit(1).anyMatch(first -> is(first, expected))
+                                    && lab.status().toString().contains(damage.field("says")));
             for (JsonNode finding : Trees.items(lab.status(), "findings")) {
                 if (is(finding, expected)) {
                     lab.newShell();

@@ -35,7 +35,10 @@ class UnreadyTest {
     }
 
     private String up(int status, String flag) throws IOException {
-        try (Jar jar = Jar.start(home, List.of("up", "--detach", "--ephemeral-ports", "--members=1", flag))) {
+        try (Jar jar =
+                Jar.start(
+                        home,
+                        List.of("up", "--detach", "--ephemeral-ports", "--members=1", flag))) {
             assertThat(jar.await(240)).as(jar.output()).isEqualTo(status);
             return jar.output();
         }
@@ -59,7 +62,9 @@ class UnreadyTest {
     void onlyAPersonsClusterWaitsForItsRepair() throws Exception {
         up(0, "--etcd-arg=quota-backend-bytes=2000000");
         tools("--allow-unready")
-                .until("printf %01000000d 0 | etcdctl put big", text -> text.contains("space exceeded"));
+                .until(
+                        "printf %01000000d 0 | etcdctl put big",
+                        text -> text.contains("space exceeded"));
         stop();
 
         UpOptions options = UpOptions.ephemeral(data()).withMembers(1);
@@ -69,7 +74,12 @@ class UnreadyTest {
         assertThatThrownBy(() -> tools("--allow-unready")).hasMessageContaining("no control plane");
 
         assertThat(up(1, "--etcd-arg=quota-backend-bytes=90000000"))
-                .contains("NOSPACE", "alarm disarm", "--allow-unready", "Console:", "`jarnetes stop`");
+                .contains(
+                        "NOSPACE",
+                        "alarm disarm",
+                        "--allow-unready",
+                        "Console:",
+                        "`jarnetes stop`");
         assertThat(data().resolve("jarnetes.env")).doesNotExist();
         assertThatThrownBy(() -> tools("--wait=0")).hasMessageContaining("--allow-unready");
         assertThat(run(new StatusCommand())).contains("NOSPACE");
