@@ -64,7 +64,7 @@ class HandshakeTest {
         keys.load(null, null);
         keys.setKeyEntry(
                 "me",
-                PemFiles.keys(pki.key(name), certificate.getPublicKey()).getPrivate(),
+                PemFiles.keys(pki.key(name), certificate).getPrivate(),
                 new char[0],
                 new X509Certificate[] {certificate});
         KeyManagerFactory own =
