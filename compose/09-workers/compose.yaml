@@ -159,6 +159,8 @@ services:
       ETCDCTL_KEY: /lab/jarnetes-data/pki/etcd/healthcheck-client.key
     volumes:
       - .:/lab
+      # The repairs that `up` prints name its own paths.
+      - ./jarnetes-data:/data/jarnetes-data
       - ${DOCKER_SOCKET:-/var/run/docker.sock}:/run/docker.sock
 
 volumes:

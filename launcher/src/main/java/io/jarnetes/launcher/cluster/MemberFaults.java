@@ -97,6 +97,8 @@ public final class MemberFaults implements Probe {
 
     /** A restore ends all faults. */
     synchronized void restore(String staged) {
+        // Recorded first, or the wait for readiness would take the old faults for causes.
+        change(members::liftFaults);
         change(() -> restore.accept(staged));
     }
 

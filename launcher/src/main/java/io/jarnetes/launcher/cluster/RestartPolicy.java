@@ -27,11 +27,16 @@ public final class RestartPolicy {
 
     /** The component had accepted its flags, files and ports, and failed later. */
     private static final List<String> AFTER_ITS_START =
-            List.of("leaderelection lost", "a fatal error", "does not answer");
+            List.of(
+                    "leaderelection lost",
+                    "a fatal error",
+                    "does not answer",
+                    "refuses the api server");
 
     /** Errors about keys, certificates and members, which don't always name a file. */
     private static final Pattern DAMAGE =
-            Pattern.compile("(?i)tls:|x509|\\bPEM\\b|certificate|private key|encryption|member");
+            Pattern.compile(
+                    "(?i)tls:|x509|\\bPEM\\b|certificate|private key|encryption|member|refuses the API server");
 
     private RestartPolicy() {}
 

@@ -85,4 +85,17 @@ public final class ExtraArgs {
         all.addAll(added);
         return all;
     }
+
+    /** Where the API server stores its objects, without a slash at the end. */
+    public static String etcdPrefix(ComponentOptions components) {
+        String prefix =
+                new ExtraArgs(components, "kube-apiserver")
+                        .list("etcd-prefix").stream().reduce("/registry", (_, last) -> last);
+        return ("/" + prefix).replaceAll("/+", "/").replaceFirst("/$", "");
+    }
+
+    /** Without a secret value, because the output of {@code up} may be a log. */
+    public static String masked(String flag) {
+        return flag.replaceFirst("((password|token|secret)\\+?=).+", "$1...");
+    }
 }

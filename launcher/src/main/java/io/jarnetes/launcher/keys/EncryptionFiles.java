@@ -105,7 +105,7 @@ public final class EncryptionFiles {
     }
 
     /** Whether no known configuration encrypts anything else. False for unusual layouts. */
-    boolean onlySecrets() {
+    public boolean onlySecrets() {
         return known().noneMatch(
                         text -> FOR_SECRETS.matcher(text).replaceAll("").contains("providers"));
     }

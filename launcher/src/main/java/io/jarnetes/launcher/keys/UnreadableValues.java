@@ -9,6 +9,7 @@ import io.jarnetes.apiserver.server.storage.encryption.Transformer;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.base.Load;
 import io.jarnetes.base.output.Sentence;
+import io.jarnetes.launcher.directory.ExtraArgs;
 import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.PkiDirectory;
@@ -29,13 +30,13 @@ import tools.jackson.databind.JsonNode;
 /** The objects in a running etcd that the encryption configuration can't read. */
 public final class UnreadableValues implements AutoCloseable {
 
-    private static final String ROOT = "/registry/";
-    private static final String SECRETS = ROOT + "secrets/";
     private static final int PAGE_VALUES = 50;
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
     private static final Duration START_LIMIT = Duration.ofSeconds(15);
     private static final long LOOK_NANOS = 200_000_000;
 
+    private final String root;
+    private final String secrets;
     private final EncryptionFiles files;
     private final Encryption encryption;
     private final List<byte[]> keys;
@@ -55,6 +56,8 @@ public final class UnreadableValues implements AutoCloseable {
      * @throws IOException if the configuration, or the certificate for etcd, can't be used
      */
     public UnreadableValues(ClusterPki cluster, EncryptionFiles files) throws IOException {
+        this.root = ExtraArgs.etcdPrefix(cluster.options().components()) + "/";
+        this.secrets = root + "secrets/";
         this.files = files;
         this.encryption = Encryption.read(files.inUse());
         this.keys = files.keys();
@@ -80,7 +83,7 @@ public final class UnreadableValues implements AutoCloseable {
     }
 
     public List<Item> find() throws IOException {
-        String prefix = files.onlySecrets() ? SECRETS : ROOT;
+        String prefix = files.onlySecrets() ? secrets : root;
         // The character after the slash is the zero.
         String end = base64(prefix.substring(0, prefix.length() - 1) + "0");
         List<Item> found = new ArrayList<>();
@@ -102,15 +105,15 @@ public final class UnreadableValues implements AutoCloseable {
 
     /** Empty for a key that belongs to no resource. */
     private Optional<Transformer> transformer(String key) {
-        if (key.startsWith(SECRETS)) {
+        if (key.startsWith(secrets)) {
             return Optional.of(encryption.transformer("", "secrets"));
         }
         for (ResourceDefinition each : ResourceTable.known().all()) {
-            if (each.isStored() && key.startsWith(ROOT + each.storagePrefix() + "/")) {
+            if (each.isStored() && key.startsWith(root + each.storagePrefix() + "/")) {
                 return Optional.of(encryption.transformer(each.group(), each.plural()));
             }
         }
-        String[] custom = key.substring(ROOT.length()).split("/", 3);
+        String[] custom = key.substring(root.length()).split("/", 3);
         return custom.length == 3 && custom[0].contains(".")
                 ? Optional.of(encryption.transformer(custom[0], custom[1]))
                 : Optional.empty();

@@ -214,4 +214,9 @@ public record Manifest(Path file, String text, ObjectNode pod, String error) {
                 .map(_ -> path.substring(start.length()))
                 .filter(rest -> rest.matches("([/\\\\].*)?"));
     }
+
+    /** Whether this is an API server without encryption keys. */
+    public boolean lacksEncryption() {
+        return program().equals("kube-apiserver") && flag("encryption-provider-config").isEmpty();
+    }
 }

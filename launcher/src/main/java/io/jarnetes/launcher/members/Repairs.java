@@ -74,7 +74,7 @@ record Repairs(MemberList list, MemberUrls urls, List<CommandLines.Member> survi
         List<String> commands = new ArrayList<>();
         commands.add(cures.etcdctl("member", "remove", Long.toHexString(member.id())));
         if (MemberData.hasFiles(lost.folder())) {
-            commands.add(ShellSyntax.current().remove(lost.folder()));
+            commands.add(ShellSyntax.current().remove(lost.folder().resolve("member")));
         }
         if (!replaced) {
             commands.add(add(name, lost.peerUrl(), member.learner()));
@@ -120,11 +120,8 @@ record Repairs(MemberList list, MemberUrls urls, List<CommandLines.Member> survi
                     cures.jarnetes("snapshot", "restore", "NAME"));
         }
         Path folder = survivors.getFirst().folder();
-        // Of several survivors, a snapshot takes the one that has the most writes.
         return survivors.size() > 1
-                ? List.of(
-                        cures.jarnetes("snapshot", "save", "survivors"),
-                        cures.jarnetes("snapshot", "restore", "survivors"))
+                ? cures.restoreSurvivors()
                 : List.of(
                         cures.jarnetes("member", "stop", survivors.getFirst().name()),
                         cures.jarnetes("snapshot", "restore", folder.toString()));

@@ -33,6 +33,8 @@ public final class ApiProbe implements AutoCloseable {
     /** Secrets whose key is lost don't count here: the rest of the cluster is still of use. */
     public static final String READY = "/readyz?exclude=informer-sync";
 
+    public static final String READS_SECRETS = "/readyz/informer-sync";
+
     private final ApiClient connection;
     private final ApiClient client;
     private final Duration limit;

@@ -124,10 +124,7 @@ public final class SavedCluster implements AutoCloseable {
     }
 
     private void requireFits(UpOptions options) {
-        String prefix =
-                new ExtraArgs(options.components(), "kube-apiserver")
-                        .list("etcd-prefix").stream().reduce("/registry", (_, last) -> last);
-        prefix = ("/" + prefix).replaceAll("/+", "/").replaceFirst("/$", "");
+        String prefix = ExtraArgs.etcdPrefix(options.components());
         if (backup.store().get(prefix + "/namespaces/default", 0) == null) {
             throw new UserException(
                     "%s has no Kubernetes cluster under %s; `jarnetes etcdutl snapshot restore` restores any etcd"

@@ -12,6 +12,7 @@ import io.jarnetes.launcher.cluster.Component;
 import io.jarnetes.launcher.cluster.ComponentHealth;
 import io.jarnetes.launcher.cluster.Components;
 import io.jarnetes.launcher.cluster.HealthCheck;
+import io.jarnetes.launcher.cluster.Survey;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.directory.Remembered;
@@ -19,6 +20,7 @@ import io.jarnetes.launcher.manifests.Manifest;
 import io.jarnetes.launcher.manifests.ManifestReview;
 import io.jarnetes.launcher.manifests.ManifestWriter;
 import io.jarnetes.launcher.manifests.Manifests;
+import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import io.jarnetes.node.ContainerRun;
@@ -293,14 +295,23 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
                 HealthCheck.of(manifests.dir(), Remembered.read(manifests.dir())).all()) {
             Active each = asked.get(row.name());
             if (each != null && each.runs()) {
-                probed(each, row);
+                probed(each, row, row.healthy() && !hidesSecrets(each.manifest()));
             }
         }
     }
 
-    private synchronized void probed(Active each, ComponentHealth row) {
+    private boolean hidesSecrets(Manifest manifest) {
+        if (!manifest.lacksEncryption()) {
+            return false;
+        }
+        try (Survey survey = new Survey(manifests.dir(), Remembered.read(manifests.dir()))) {
+            return !survey.get(ApiProbe.READS_SECRETS).ok();
+        }
+    }
+
+    private synchronized void probed(Active each, ComponentHealth row, boolean works) {
         Objects.requireNonNull(each.run()).probed(row.healthy());
-        if (row.healthy() && closed.getCount() > 0) {
+        if (works && closed.getCount() > 0) {
             data.healthy(row.name());
             manifests.keep(each.manifest());
         }

@@ -41,6 +41,13 @@ public record Cures(Path dir) {
         return "jarnetes etcdctl " + ShellSyntax.current().line(List.of(words));
     }
 
+    /** Of several members without a quorum, a snapshot takes the one that has the most writes. */
+    public List<String> restoreSurvivors() {
+        return List.of(
+                jarnetes("snapshot", "save", "survivors"),
+                jarnetes("snapshot", "restore", "survivors"));
+    }
+
     String delete(List<String> range) {
         return etcdctl("del") + " " + ShellSyntax.current().line(range);
     }

@@ -6,6 +6,7 @@ import io.jarnetes.launcher.cluster.StatusTable;
 import io.jarnetes.launcher.cluster.Survey;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.keys.EncryptionFiles;
 import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.network.ApiProbe;
 import java.nio.file.Path;
@@ -51,6 +52,12 @@ public final class Diagnosis {
         }
     }
 
+    /** Only faulty files in {@code pki}, or else stored values that can't be decrypted. */
+    public static List<Finding> ofKeys(Path dir) {
+        List<Finding> files = CertificateCheck.findings(dir, false);
+        return files.isEmpty() ? EncryptionCheck.inEtcd(dir) : files;
+    }
+
     /** Also compares the members' databases, which is only for a process beside the cluster's. */
     public static Diagnosis withMembersData(Path dir) {
         Thread.ofPlatform().daemon().start(() -> warmUp(dir));
@@ -66,11 +73,11 @@ public final class Diagnosis {
 
     private void check(List<Finding> certificates, boolean membersData) {
         for (Finding finding : certificates) {
-            found.add(finding, true);
+            found.add(finding, CertificateCheck.blocks(seen.cures().dir()));
         }
         Optional<Manifests> manifests = Manifests.of(seen.cures().dir());
         if (manifests.isPresent()) {
-            new ManifestCheck(seen, found, manifests.get()).run(certificates.isEmpty());
+            new ManifestCheck(seen, found, manifests.get()).run(!found.blocked());
         }
         if (!found.blocked()) {
             checkServers(membersData);
@@ -94,7 +101,11 @@ public final class Diagnosis {
                         seen.cures().dir(),
                         serves ? objects.errors() : List.of(),
                         table().healthy())) {
-            found.add(finding, true);
+            // A cluster becomes ready without its Secrets.
+            found.add(
+                    finding,
+                    !survey.get(ApiProbe.READY).ok()
+                            || !EncryptionFiles.of(seen.cures().dir()).onlySecrets());
             found.explain("kube-apiserver");
         }
         components.stopped();

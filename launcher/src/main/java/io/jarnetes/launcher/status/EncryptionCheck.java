@@ -54,6 +54,11 @@ final class EncryptionCheck {
                 .toList();
     }
 
+    static List<Finding> inEtcd(Path dir) {
+        return new EncryptionCheck(dir, EncryptionFiles.of(dir))
+                .storedValues(false).stream().toList();
+    }
+
     private Finding invalidFile(String fault) {
         String effect = "the API server can't start with it";
         if (!files.inUse().equals(files.usual())) {
@@ -78,7 +83,7 @@ final class EncryptionCheck {
             return finding;
         }
         EncryptionCheck check = new EncryptionCheck(dir, files);
-        Stream<String> loss = Stream.of(check.unrecoverable("encrypted Secrets"), DELETION);
+        Stream<String> loss = Stream.of(check.unrecoverable("Encrypted Secrets"), DELETION);
         return new Finding(
                 finding.kind(),
                 finding.cause(),
@@ -133,7 +138,7 @@ final class EncryptionCheck {
                                 cause(lost),
                                 List.of(
                                         REQUESTS_FAIL,
-                                        unrecoverable("these Secrets or other objects"),
+                                        unrecoverable("These Secrets or other objects"),
                                         DELETION),
                                 deletion()));
     }
@@ -150,7 +155,7 @@ final class EncryptionCheck {
     }
 
     private String unrecoverable(String what) {
-        return "%s can't be recovered without the lost key; if you have its file, perhaps from a flag of an earlier start, first copy it to %s.old"
+        return "if an earlier start had --kube-apiserver-arg=encryption-provider-config, start with it again instead. %s can't be recovered without the lost key; if you have its file, first copy it to %s.old"
                 .formatted(what, files.usual());
     }
 

@@ -8,6 +8,8 @@ import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
 import io.jarnetes.etcd.proto.mvccpb.KeyValue;
 import io.jarnetes.launcher.cluster.MemberAnswers;
 import io.jarnetes.launcher.network.Answer;
+import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.os.UserShell;
 import io.jarnetes.text.pem.TlsException;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,10 +64,20 @@ final class FullEtcd {
                 commands);
     }
 
-    /** Each deletion makes one revision, and the alarm keeps others from writing meanwhile. */
+    /**
+     * Each deletion makes one revision, but so does a lease that expires before the commands are
+     * typed. A shell that has sed therefore reads the revision itself.
+     */
     private void compact(EtcdCalls etcd, int deletions) {
         long revision = etcd.range(RangeRequest.newBuilder().setKey(NUL)).getHeader().getRevision();
-        if (deletions > 0 || hasHistory(etcd, revision)) {
+        UserShell shell = ShellSyntax.current().shell();
+        if (deletions > 0 && (shell == UserShell.SH || shell == UserShell.FISH)) {
+            commands.add(
+                    "%s \"$(%s | sed -n 's/^.Revision. : //p')\""
+                            .formatted(
+                                    seen.cures().etcdctl("compact", "--physical"),
+                                    seen.cures().etcdctl("get", "any", "-w", "fields")));
+        } else if (deletions > 0 || hasHistory(etcd, revision)) {
             commands.add(
                     seen.cures()
                             .etcdctl(

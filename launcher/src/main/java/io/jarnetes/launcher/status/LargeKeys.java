@@ -30,7 +30,14 @@ final class LargeKeys {
     /** By the arguments of {@code etcdctl del}, which are empty for the keys that must stay. */
     private final Map<List<String>, LongSummaryStatistics> sizes = new LinkedHashMap<>();
 
+    /** With another {@code --etcd-prefix}, the whole cluster would pass for a foreign folder. */
+    private boolean usualPrefix;
+
+    private boolean otherPrefix;
+
     void add(String key, long bytes) {
+        usualPrefix |= key.equals("/registry/namespaces/default");
+        otherPrefix |= key.matches("(?!/registry/namespaces/).*/namespaces/kube-system");
         sizes.computeIfAbsent(range(key), _ -> new LongSummaryStatistics()).accept(bytes);
     }
 
@@ -57,6 +64,9 @@ final class LargeKeys {
      * The arguments of each {@code etcdctl del}; none if all fits, or if deleting wouldn't help.
      */
     List<List<String>> toDelete(long quota, int most) {
+        if (!usualPrefix || otherPrefix) {
+            return List.of();
+        }
         Map<List<String>, LongSummaryStatistics> left = new LinkedHashMap<>(sizes);
         List<List<String>> chosen = new ArrayList<>();
         while (needed(left) > quota * USABLE_SHARE) {

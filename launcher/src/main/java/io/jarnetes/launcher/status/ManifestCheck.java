@@ -8,6 +8,7 @@ import io.jarnetes.launcher.manifests.Manifest;
 import io.jarnetes.launcher.manifests.ManifestReview;
 import io.jarnetes.launcher.manifests.ManifestWriter;
 import io.jarnetes.launcher.manifests.Manifests;
+import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.launcher.text.ShellSyntax;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
      */
     private static final Pattern CONNECTION =
             Pattern.compile(
-                    "--[\\w-]*(servers|urls|port|address|kubeconfig|(ca|cert|key)-?file|identity)=");
+                    "--(etcd-(servers|cafile|certfile|keyfile)|listen-(client|peer)-urls|secure-port|kubeconfig|leader-elect-identity)=");
 
     /**
      * @param edits false if something else explains unhealthy components
@@ -49,6 +50,22 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
                             manifest == null ? manifests.file(name) : manifest.file(),
                             true);
                 }
+            } else if (manifest.lacksEncryption()
+                    && !new ManifestReview(manifests).suspects(manifest).isEmpty()
+                    && seen.survey().get(ApiProbe.READY).ok()
+                    && !seen.survey().get(ApiProbe.READS_SECRETS).ok()) {
+                found.explain(name);
+                found.add(
+                        new Finding(
+                                "manifest",
+                                manifest.fileName() + " has no --encryption-provider-config",
+                                List.of("the API server can't read the encrypted Secrets"),
+                                List.of(
+                                        ShellSyntax.current()
+                                                .copy(
+                                                        manifests.lastHealthy(name),
+                                                        manifest.file()))),
+                        true);
             } else if (seen.table().healthy()) {
                 // The answers may still be those of the run before the edit.
                 if (!new ManifestReview(manifests).suspects(manifest).isEmpty()) {
@@ -115,11 +132,15 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
         }
         commands.add(shell.copy(manifests.lastHealthy(name), file));
         boolean member = MemberSlot.isName(name);
+        CommandLines lines = seen.survey().lines();
+        List<String> voters =
+                lines.members().stream()
+                        .map(CommandLines.Member::name)
+                        .filter(each -> !lines.isLearner(each))
+                        .toList();
         long running =
-                seen.survey().lines().members().stream()
-                        .filter(each -> !each.name().equals(name) && !found.explains(each.name()))
-                        .count();
-        boolean needed = !member || 2 * running <= seen.survey().lines().members().size();
+                voters.stream().filter(each -> !each.equals(name) && !found.explains(each)).count();
+        boolean needed = !member || 2 * running <= voters.size();
         String effect =
                 !member
                         ? ComponentCheck.effect(name)

@@ -112,7 +112,11 @@ final class MemberCheck {
     /** Without a quorum, a restarted member serves no clients, so only its data can tell. */
     private void unstarted(boolean led) {
         List<MemberFile.Advice> added = MemberFile.unstarted(cures.dir());
-        boolean blocks = !led && added.size() >= members.size();
+        long voters =
+                members.stream()
+                        .filter(each -> !seen.survey().lines().isLearner(each.name()))
+                        .count();
+        boolean blocks = !led && added.size() >= voters;
         for (MemberFile.Advice advice : added) {
             found.add(
                     new Finding(

@@ -99,6 +99,13 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
     Finding restore(List<MemberAnswers> lost) {
         String cause = String.join("; ", lost.stream().map(this::cause).distinct().toList());
         String effect = "etcd can't get a quorum until all members are restored";
+        if (seen.survey().members().size() - lost.size() > 1) {
+            return new Finding(
+                    "quorum-data",
+                    cause,
+                    List.of(effect, "the last writes may be lost"),
+                    cures().restoreSurvivors());
+        }
         Optional<MemberAnswers> survivor = survivor(lost);
         if (survivor.isPresent()) {
             return fromMember("quorum-data", cause, effect, survivor.get());
@@ -107,8 +114,8 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
                 lost.stream()
                         .map(member -> member.member().folder())
                         .filter(MemberData::hasKeys)
+                        .max(Comparator.comparingLong(MemberData::appliedIndex))
                         .map(MemberData::database)
-                        .findFirst()
                         .or(this::newestSnapshot);
         if (source.isPresent()) {
             return new Finding(
@@ -205,7 +212,7 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
                 cause,
                 List.of(
                         effect,
-                        "writes that haven't reached %s can't be recovered"
+                        "writes that haven't reached %s can't be recovered, and after a crash its last ones may be lost too"
                                 .formatted(source.name())),
                 commands);
     }

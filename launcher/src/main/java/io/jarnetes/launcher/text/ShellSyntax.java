@@ -38,7 +38,7 @@ public record ShellSyntax(UserShell shell) {
             case CMD ->
                     PLAIN_ON_WINDOWS.matcher(word).matches()
                             ? word
-                            : '"' + word.replace("%", "\"^%\"") + '"';
+                            : '"' + word.replace("\"", "\"\"").replace("%", "\"^%\"") + '"';
         };
     }
 

@@ -10,6 +10,9 @@ import io.jarnetes.launcher.cluster.Readiness;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.network.ApiProbe;
+import io.jarnetes.launcher.status.Cures;
+import io.jarnetes.launcher.status.Diagnosis;
+import io.jarnetes.launcher.status.Finding;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.text.pem.TlsException;
@@ -98,7 +101,8 @@ public record ReadyWait(
                                 directory.identity(),
                                 watch);
                 while (!over.isDone() && certificates.equals(certificateDates())) {
-                    if (readiness.look() && components.waiting().isEmpty() && keysWork(api)) {
+                    if (readiness.look() && components.waiting().isEmpty()) {
+                        nameFaultyKeys(api, watch);
                         return !over.isDone();
                     }
                     LockSupport.parkNanos(pauseNanos);
@@ -113,8 +117,13 @@ public record ReadyWait(
     }
 
     /** The components run without some of the files, and without reading the Secrets. */
-    private boolean keysWork(ApiProbe api) {
-        return directory.isFresh()
-                || (!credentials.awaitsRepair() && api.get("/readyz/informer-sync").isPresent());
+    private void nameFaultyKeys(ApiProbe api, Progress shown) {
+        if (!directory.isFresh()
+                && (credentials.awaitsRepair() || !api.ask(ApiProbe.READS_SECRETS).ok())) {
+            String status = new Cures(directory.path()).jarnetes("status");
+            for (Finding finding : Diagnosis.ofKeys(directory.path())) {
+                shown.notice("%s; `%s` prints the repair".formatted(finding.cause(), status));
+            }
+        }
     }
 }

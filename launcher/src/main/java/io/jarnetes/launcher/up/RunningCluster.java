@@ -362,7 +362,9 @@ public final class RunningCluster implements AutoCloseable {
             Controls controls =
                     new Controls(members, components, switches, staged -> restore(staged, stop));
             console.open(directory.path(), controls, progress);
-            directory.writeEnv(EnvFile.text(this));
+            synchronized (directory) {
+                directory.writeEnv(EnvFile.text(this));
+            }
         }
         if (awaitReady(stop, progress, notReady != null && existing ? notReady : failWith(""))) {
             components.ready();

@@ -66,6 +66,11 @@ final class StallWatch implements Progress, AutoCloseable {
         }
     }
 
+    @Override
+    public void notice(String text) {
+        shown.notice(text);
+    }
+
     void cannotCheck(String error) {
         checkError = error;
     }

@@ -4,6 +4,7 @@ import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.WorkerOptions;
 import io.jarnetes.launcher.cluster.UpConsole;
+import io.jarnetes.launcher.directory.ExtraArgs;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.text.ShellSyntax;
 import java.util.ArrayList;
@@ -107,8 +108,7 @@ final class StartFlags {
         if (only.isEmpty()) {
             return "";
         }
-        // The output of `up` may be a log.
-        only.replaceAll(flag -> flag.replaceFirst("((password|token|secret)\\+?=).+", "$1..."));
+        only.replaceAll(ExtraArgs::masked);
         return ShellSyntax.current().line(only);
     }
 }

@@ -12,6 +12,7 @@ class LargeKeysTest {
         "big%s, 100, '[[big0, big:]]'",
         "big%s, 10, []",
         "/load/a/%s, 100, '[[/load/, --prefix]]'",
+        "/k8s/%s/namespaces/kube-system, 100, []",
         "/%s, 100, '[[/0, /:]]'",
         "/registry/configmaps/a/c%s, 100, '[[/registry/configmaps/a/c0, /registry/configmaps/a/c:]]'",
         "/registry/configmaps/kube-system/c%s, 100, []",
@@ -21,6 +22,7 @@ class LargeKeysTest {
     void onlyWhatMustGoAndCanBeSparedIsDeleted(String format, int bytes, String ranges) {
         LargeKeys keys = new LargeKeys();
         keys.add("/registry/configmaps/a/config", 30);
+        keys.add("/registry/namespaces/default", 1);
         for (int i = 0; i < 12; i++) {
             keys.add(format.formatted(i), bytes);
         }
