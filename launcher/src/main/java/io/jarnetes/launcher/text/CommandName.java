@@ -25,7 +25,10 @@ public record CommandName(String text) {
      * usage text.
      */
     private static final Pattern PLACE =
-            Pattern.compile("(?m)(?<=`|Usage: |^ {2}|^ {2}eval \"\\$\\()" + USUAL + "(?= )");
+            Pattern.compile(
+                    "(?m)(?<=`|Usage: |^ {2}|^ {2}eval \"\\$\\(|--physical \"\\$\\()"
+                            + USUAL
+                            + "(?= )");
 
     public static CommandName of(Map<String, String> env) {
         String name = env.getOrDefault(VARIABLE, "");

@@ -42,6 +42,7 @@ final class Lab {
     private static final Duration LIMIT = Duration.ofSeconds(Long.getLong("patience", 240));
     private static final long PAUSE_NANOS = 700_000_000;
     private static final Pattern EVAL = Pattern.compile("eval \"\\$\\((.*)\\)\"");
+    private static final Pattern PIPED = Pattern.compile("(?<=\\$\\()jarnetes [^|]*");
 
     private final Path dir;
     private final List<String> flags = new ArrayList<>();
@@ -149,7 +150,13 @@ final class Lab {
             start();
             return new Tools.Result("", 0);
         }
-        String[] words = Tools.of(env).ok("printf '%s\\n' " + line).lines().toArray(String[]::new);
+        String outer = line;
+        Matcher piped = PIPED.matcher(line);
+        if (piped.find()) {
+            env.put("PIPED", ours(piped.group()).output());
+            outer = line.replace(piped.group(), "echo \"$PIPED\" ");
+        }
+        String[] words = Tools.of(env).ok("printf '%s\\n' " + outer).lines().toArray(String[]::new);
         Program program = Objects.requireNonNull(Programs.all().get(words[1])).get();
         try {
             Commands.Result result =
