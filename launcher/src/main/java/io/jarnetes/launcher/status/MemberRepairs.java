@@ -99,7 +99,10 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
     Finding restore(List<MemberAnswers> lost) {
         String cause = String.join("; ", lost.stream().map(this::cause).distinct().toList());
         String effect = "etcd can't get a quorum until all members are restored";
-        if (seen.survey().members().size() - lost.size() > 1) {
+        List<MemberAnswers> left =
+                seen.survey().members().stream().filter(member -> !lost.contains(member)).toList();
+        // A member that was restarted without a quorum doesn't tell its revision.
+        if (left.size() > 1 && left.stream().anyMatch(member -> revision(member) == 0)) {
             return new Finding(
                     "quorum-data",
                     cause,
