@@ -1,11 +1,8 @@
 package io.jarnetes.launcher.status;
 
-import com.google.protobuf.ByteString;
 import io.jarnetes.etcd.ctl.client.ClientException;
+import io.jarnetes.etcd.ctl.client.StoreProbe;
 import io.jarnetes.etcd.ctl.text.Humanize;
-import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
-import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
-import io.jarnetes.etcd.proto.mvccpb.KeyValue;
 import io.jarnetes.launcher.cluster.MemberAnswers;
 import io.jarnetes.launcher.network.Answer;
 import io.jarnetes.launcher.text.ShellSyntax;
@@ -21,9 +18,7 @@ final class FullEtcd {
     /** A larger database isn't read, because {@code up} and the console ask again and again. */
     private static final long MOST_READ_BYTES = 128 << 20;
 
-    private static final int PAGE_KEYS = 32;
     private static final int MOST_DELETIONS = 20;
-    private static final ByteString NUL = ByteString.copyFrom(new byte[1]);
 
     private final Evidence seen;
     private final MemberAnswers member;
@@ -43,7 +38,7 @@ final class FullEtcd {
         long size = MemberAnswers.metric(metrics, "etcd_mvcc_db_total_size_in_bytes");
         boolean full = quota > 0 && size > quota / 2;
         if (full) {
-            try (EtcdCalls etcd = new EtcdCalls(seen.survey(), member)) {
+            try (StoreProbe etcd = EtcdCalls.connect(seen.survey(), member)) {
                 compact(etcd, size <= MOST_READ_BYTES ? delete(etcd, quota) : 0);
             } catch (ClientException | TlsException e) {
                 effects.add("its keys can't be read: " + e.getMessage());
@@ -68,8 +63,8 @@ final class FullEtcd {
      * Each deletion makes one revision, but so does a lease that expires before the commands are
      * typed. A shell that has sed therefore reads the revision itself.
      */
-    private void compact(EtcdCalls etcd, int deletions) {
-        long revision = etcd.range(RangeRequest.newBuilder().setKey(NUL)).getHeader().getRevision();
+    private void compact(StoreProbe etcd, int deletions) {
+        long revision = etcd.revision();
         UserShell shell = ShellSyntax.current().shell();
         if (deletions > 0 && (shell == UserShell.SH || shell == UserShell.FISH)) {
             commands.add(
@@ -77,7 +72,7 @@ final class FullEtcd {
                             .formatted(
                                     seen.cures().etcdctl("compact", "--physical"),
                                     seen.cures().etcdctl("get", "any", "-w", "fields")));
-        } else if (deletions > 0 || hasHistory(etcd, revision)) {
+        } else if (deletions > 0 || etcd.canCompact(revision)) {
             commands.add(
                     seen.cures()
                             .etcdctl(
@@ -85,33 +80,10 @@ final class FullEtcd {
         }
     }
 
-    /** etcd refuses a second compaction at the same revision. */
-    private static boolean hasHistory(EtcdCalls etcd, long revision) {
-        try {
-            etcd.range(RangeRequest.newBuilder().setKey(NUL).setRevision(revision - 1));
-            return true;
-        } catch (ClientException e) {
-            return !e.text().contains("compacted");
-        }
-    }
-
     /** Returns the number of commands that delete keys. */
-    private int delete(EtcdCalls etcd, long quota) {
+    private int delete(StoreProbe etcd, long quota) {
         LargeKeys keys = new LargeKeys();
-        ByteString from = NUL;
-        RangeResponse page;
-        do {
-            page =
-                    etcd.range(
-                            RangeRequest.newBuilder()
-                                    .setKey(from)
-                                    .setRangeEnd(NUL)
-                                    .setLimit(PAGE_KEYS));
-            for (KeyValue each : page.getKvsList()) {
-                keys.add(each.getKey().toStringUtf8(), each.getSerializedSize());
-                from = each.getKey().concat(NUL);
-            }
-        } while (page.getMore());
+        etcd.sizes(keys::add);
         List<List<String>> ranges = keys.toDelete(quota, MOST_DELETIONS);
         if (!ranges.isEmpty()) {
             effects.add(
