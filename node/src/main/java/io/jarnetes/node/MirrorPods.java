@@ -101,7 +101,8 @@ final class MirrorPods {
 
     private void create(StaticPod wanted) {
         // A server that isn't ready may still lack its namespaces and PriorityClasses.
-        var _ = client.text("/readyz");
+        // Secrets that it can't decrypt don't matter here.
+        var _ = client.text("/readyz?exclude=informer-sync");
         String node = Trees.uid(client.get(Resource.NODES.path("", ControlPlaneNode.NAME)));
         ObjectNode pod = wanted.mirror().copy();
         pod.withObjectProperty("metadata")
