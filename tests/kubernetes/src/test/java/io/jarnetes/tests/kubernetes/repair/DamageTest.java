@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
 class DamageTest {
 
     /** The cases mostly wait. */
-    private static final int SIDE_BY_SIDE = 6;
+    private static final int SIDE_BY_SIDE = 3;
 
     private static final int PAIRS = 16;
     private static final String OLD_OBJECTS =

@@ -110,11 +110,15 @@ final class Lab {
     String type(String line) throws Exception {
         List<Tools.Result> tries = new ArrayList<>();
         // etcd changes its members only once they have been connected for five seconds.
+        // kubectl's limit for a handshake can't be raised, but it has sent nothing by then.
         until(
                 line,
                 () ->
                         tries.add(attempt(line))
-                                && !tries.getLast().output().contains("unhealthy cluster"));
+                                && !tries.getLast()
+                                        .output()
+                                        .matches(
+                                                "(?s).*(unhealthy cluster|TLS handshake timeout).*"));
         assertThat(tries.getLast().status()).as("%s", this).isZero();
         return tries.getLast().output();
     }
