@@ -33,6 +33,13 @@ fill() {
   done
 }
 
+# After a single fill, so many pages may be free that defragmenting alone makes room.
+fill_with_keys() {
+  for round in 1 2 3; do
+    etcdctl defrag && etcdctl alarm disarm && fill "big$round%s" || return
+  done
+}
+
 member_id() {
   etcdctl member list | grep ", $1," | cut -d, -f1
 }

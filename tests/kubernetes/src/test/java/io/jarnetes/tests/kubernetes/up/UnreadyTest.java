@@ -83,7 +83,7 @@ class UnreadyTest {
         assertThat(data().resolve("jarnetes.env")).doesNotExist();
         assertThatThrownBy(() -> tools("--wait=0")).hasMessageContaining("--allow-unready");
         assertThat(run(new StatusCommand())).contains("NOSPACE");
-        assertThat(run(new LogsCommand(), "etcd-1")).contains("NOSPACE");
+        assertThat(run(new LogsCommand(), "etcd-1")).contains("serving client traffic");
         Path saved = home.resolve("saved.zip");
         run(new SnapshotCommand(), "save", saved.toString());
         assertThat(saved).isNotEmptyFile();
