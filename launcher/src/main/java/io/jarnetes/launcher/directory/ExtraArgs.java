@@ -93,9 +93,4 @@ public final class ExtraArgs {
                         .list("etcd-prefix").stream().reduce("/registry", (_, last) -> last);
         return ("/" + prefix).replaceAll("/+", "/").replaceFirst("/$", "");
     }
-
-    /** Without a secret value, because the output of {@code up} may be a log. */
-    public static String masked(String flag) {
-        return flag.replaceFirst("((password|token|secret)\\+?=).+", "$1...");
-    }
 }

@@ -1,6 +1,6 @@
 package io.jarnetes.launcher.manifests;
 
-import io.jarnetes.launcher.directory.ExtraArgs;
+import io.jarnetes.launcher.text.SecretFlags;
 import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -135,8 +135,8 @@ public record ManifestReview(Manifests manifests) {
     }
 
     static String change(Manifest old, Manifest now, String flag) {
-        String before = ExtraArgs.masked(String.join(" ", old.flag(flag)));
-        String after = ExtraArgs.masked(String.join(" ", now.flag(flag)));
+        String before = SecretFlags.masked(String.join(" ", old.flag(flag)));
+        String after = SecretFlags.masked(String.join(" ", now.flag(flag)));
         return after.isEmpty()
                 ? "no " + before
                 : before.isEmpty() ? after : after + " instead of " + before;

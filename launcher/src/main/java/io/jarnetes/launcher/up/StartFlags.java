@@ -4,8 +4,8 @@ import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.WorkerOptions;
 import io.jarnetes.launcher.cluster.UpConsole;
-import io.jarnetes.launcher.directory.ExtraArgs;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.text.SecretFlags;
 import io.jarnetes.launcher.text.ShellSyntax;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,7 +108,7 @@ final class StartFlags {
         if (only.isEmpty()) {
             return "";
         }
-        only.replaceAll(ExtraArgs::masked);
+        only.replaceAll(SecretFlags::masked);
         return ShellSyntax.current().line(only);
     }
 }
