@@ -101,7 +101,7 @@ public final class PkiCheck {
         requireAccepted(chain, name, profile, trusted);
     }
 
-    /** The API server takes only the public keys from the file, several of them in a rotation. */
+    /** The API server reads only public keys from this file. A rotation puts several in it. */
     private void requireTokenKey(Path file, Path key) {
         List<X509Certificate> certificates = Pem.usableCertificates(PemFiles.text(file));
         String secret = PemFiles.text(key);

@@ -95,7 +95,7 @@ final class Supervised {
         Component begun = launch.get();
         run = begun;
         beganNanos = System.nanoTime();
-        // A new member inherits only the name of a removed one.
+        // A new member with a removed one's name starts without its restarts and errors.
         set(
                 status.state() == State.REMOVED
                         ? new ComponentStatus(name, State.RUNNING, 0, "", null)

@@ -115,7 +115,7 @@ public final class Remembered {
                 .toList();
     }
 
-    /** The client ports of the names that the cluster began with. */
+    /** The client ports of the original members, without those that were added later. */
     private List<Integer> clientPorts() {
         List<MemberSlot> changed = MemberFile.slots(dir);
         List<Integer> ports = changed.isEmpty() ? ports(CLIENT_PORTS) : firstClientPorts(changed);

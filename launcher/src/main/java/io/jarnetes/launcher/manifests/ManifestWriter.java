@@ -72,7 +72,7 @@ public record ManifestWriter(Manifests manifests) {
         return manifest;
     }
 
-    /** Whatever else differs, the user has just saved it. */
+    /** Compares only the original IDs: any other difference is a new edit by the user. */
     private static boolean isOutdated(Manifest merged) {
         Manifest there = Manifest.read(merged.file());
         return there.isValid() && !there.originalId().equals(merged.originalId());

@@ -54,7 +54,7 @@ record MemberUrls(UpOptions options, CommandLines lines) {
         return !lines.ports().has(port) && Ports.isFree(UpOptions.LOOPBACK, port);
     }
 
-    /** The peer ports that suggest this name: that of the member before, and the usual one. */
+    /** The likely peer ports for a name: the port that it last had, and its default port. */
     List<Integer> peerPortsOf(String name) {
         List<Integer> ports = new ArrayList<>();
         lines.slot(name).ifPresent(slot -> ports.add(slot.peerPort()));

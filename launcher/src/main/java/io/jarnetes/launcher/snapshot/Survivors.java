@@ -75,7 +75,7 @@ final class Survivors {
                         + " serves no snapshot, and its database keeps changing; stop it first");
     }
 
-    /** A damaged WAL comes last, and is reported only if that member is the best one. */
+    /** Returns -1 for a damaged WAL, so that any member with an intact one is preferred. */
     private static long lastIndex(Path folder) {
         try (Backend database = SnapshotReader.database(MemberData.database(folder))) {
             return LogReplay.read(MemberData.wal(folder), database).lastIndex();
