@@ -2,6 +2,7 @@ package io.jarnetes.launcher;
 
 import io.jarnetes.launcher.cli.Programs;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.up.ClusterSetup;
 import io.jarnetes.launcher.up.LabContainer;
 import io.jarnetes.launcher.up.RunningCluster;
 import io.jarnetes.pki.PkiDirectory;
@@ -44,7 +45,7 @@ public final class ControlPlane implements AutoCloseable {
     public static ControlPlane start(UpOptions options, Progress progress) {
         boolean inLab = LabContainer.isIndicatedBy(System.getenv());
         return new ControlPlane(
-                RunningCluster.start(
+                ClusterSetup.start(
                         options,
                         false,
                         Programs.all(),

@@ -8,7 +8,7 @@ import io.jarnetes.launcher.cli.PkiCommand;
 import io.jarnetes.launcher.cli.UpCommand;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.launcher.up.RunningCluster;
+import io.jarnetes.launcher.up.ClusterSetup;
 import io.jarnetes.tests.support.TestPorts;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -48,7 +48,7 @@ class RefusalTest {
     /** Fills a data directory as a start does. */
     private static void prepare(UpOptions options) {
         try (DataDirectory directory = DataDirectory.open(options.dataDir())) {
-            RunningCluster.prepare(directory, options);
+            ClusterSetup.prepare(directory, options);
         }
     }
 

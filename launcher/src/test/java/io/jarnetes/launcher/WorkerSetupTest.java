@@ -10,7 +10,7 @@ import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.launcher.up.RunningCluster;
+import io.jarnetes.launcher.up.ClusterSetup;
 import io.jarnetes.pki.JoinFiles;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.pki.Profiles;
@@ -18,6 +18,7 @@ import io.jarnetes.tests.support.Permissions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,7 @@ class WorkerSetupTest {
 
     private PkiDirectory prepare(UpOptions options) {
         try (DataDirectory directory = DataDirectory.open(dir)) {
-            return RunningCluster.prepare(directory, options).pki();
+            return ClusterSetup.prepare(directory, options).pki();
         }
     }
 
@@ -90,6 +91,21 @@ class WorkerSetupTest {
                 .isInstanceOf(UserException.class)
                 .hasMessageContaining(message);
         assertThat(dir).isEmptyDirectory();
+    }
+
+    @Test
+    void aRepairWithANewCaUpdatesTheJoinFilesAndSaysWhatWorkersNeed() throws Exception {
+        PkiDirectory pki = prepare(external("192.0.2.1"));
+        Files.delete(pki.key("ca"));
+        String[] repair = {"repair", "--data-dir=" + dir};
+        assertThat(Commands.run(new PkiCommand(), repair).output())
+                .contains("made a new CA", "/var/lib/kubelet/pki", "rollout restart");
+        assertThat(dir.resolve("join/ca.crt")).hasSameTextualContentAs(pki.certificate("ca"));
+        String authority =
+                Base64.getEncoder().encodeToString(Files.readAllBytes(pki.certificate("ca")));
+        assertThat(dir.resolve("join/bootstrap.kubeconfig")).content().contains(authority);
+        assertThat(dir.resolve("join/kube-proxy.kubeconfig")).content().contains(authority);
+        assertThat(Commands.run(new PkiCommand(), repair).output()).contains("nothing was changed");
     }
 
     @Test

@@ -25,6 +25,9 @@ public final class ContainerRun extends OutputStream {
 
     private static final int LONGEST_LINE_BYTES = 16_384;
 
+    /** Kubernetes' default: one slow answer doesn't make a container unready. */
+    private static final int FAILURE_THRESHOLD = 3;
+
     /** The exit code of a container whose command couldn't be started. */
     public static final int START_ERROR = 128;
 
@@ -35,6 +38,7 @@ public final class ContainerRun extends OutputStream {
     private final Deque<SimulatedLog.Line> lines = new ArrayDeque<>();
     private long dropped;
     private int characters;
+    private int failedProbes;
     private volatile boolean ready;
     private volatile boolean crashed;
     private volatile @Nullable ObjectNode end;
@@ -67,12 +71,17 @@ public final class ContainerRun extends OutputStream {
         }
     }
 
-    /** Notes the result of a health check. */
-    public void probed(boolean healthy) {
-        ready = healthy;
+    /** Records the result of a health check. */
+    public synchronized void probed(boolean healthy) {
+        failedProbes = healthy ? 0 : failedProbes + 1;
+        ready = healthy || (ready && failedProbes < FAILURE_THRESHOLD);
     }
 
-    public boolean isReady() {
+    public synchronized boolean passedLastProbe() {
+        return ready && failedProbes == 0;
+    }
+
+    boolean isReady() {
         return ready && isRunning();
     }
 

@@ -51,6 +51,14 @@ public record JoinFiles(Path dir) {
         return PemFiles.text(dir.resolve("ca.crt"));
     }
 
+    /** Whether the workers were given a CA certificate that has since been replaced. */
+    public boolean hasOutdatedAuthority(PkiDirectory pki) {
+        return PkiException.attempt(() ->
+                        !PemFiles.certificate(dir.resolve("ca.crt"))
+                                .equals(PemFiles.certificate(pki.certificate("ca"))))
+                .orElse(false);
+    }
+
     /** The URL at which workers reach the API server. */
     public String server() {
         return new Kubeconfig(bootstrapKubeconfig()).server(authority());

@@ -21,6 +21,7 @@ import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPrivateKey;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.bouncycastle.asn1.ASN1Encodable;
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Certificates and keys as PEM files (RFC 7468); keys in PKCS #8, mode 0600. */
 final class PemFiles {
+
+    private static final long COMMIT_LIMIT_NANOS = 2_000_000_000;
 
     private PemFiles() {}
 
@@ -207,9 +210,21 @@ final class PemFiles {
         commit(part, file);
     }
 
+    /** Waits until a staged version of the file is in place. A crash may have left one behind. */
+    static void awaitCommit(Path file) {
+        long end = System.nanoTime() + COMMIT_LIMIT_NANOS;
+        while (Files.exists(staged(file)) && System.nanoTime() - end < 0) {
+            LockSupport.parkNanos(COMMIT_LIMIT_NANOS / 100);
+        }
+    }
+
+    private static Path staged(Path file) {
+        return file.resolveSibling(file.getFileName() + ".part");
+    }
+
     private static Path stage(Path file, String text, boolean secret) {
         Path folder = file.getParent();
-        Path part = file.resolveSibling(file.getFileName() + ".part");
+        Path part = staged(file);
         try {
             if (folder != null) {
                 Files.createDirectories(folder);

@@ -165,7 +165,9 @@ public final class PkiCheck {
         KubeconfigEntries entries = config.entries();
         boolean admin = PkiDirectory.isAdministrator(profile);
         String cluster =
-                admin ? config.ourCluster(pki.authorityText()) : entries.current("cluster");
+                admin
+                        ? config.ourCluster(pki.kubeconfigs().authorityText())
+                        : entries.current("cluster");
         String user =
                 admin
                         ? config.ourUser(

@@ -17,9 +17,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** A directory with the keys and certificates of one cluster. */
 public final class PkiDirectory {
@@ -213,60 +211,11 @@ public final class PkiDirectory {
 
     /** Writes a user's kubeconfig to another file, with mode 0600. */
     public void writeKubeconfig(Profile profile, String server, Path file) {
-        Kubeconfig.write(file, content(profile, server), false);
+        Kubeconfig.write(file, kubeconfigs().content(profile, server), false);
     }
 
-    Kubeconfig.Content content(Profile profile, String server) {
-        Path file = certificate(profile.name());
-        KeyPair keys = PemFiles.keys(key(profile.name()), PemFiles.certificate(file));
-        return new Kubeconfig.Content(
-                server,
-                PemFiles.chain(certificate("ca")),
-                profile.commonName(),
-                Map.of(
-                        Kubeconfig.CERTIFICATE,
-                        PemFiles.chain(file),
-                        Kubeconfig.KEY,
-                        PemFiles.portablePem(keys)));
-    }
-
-    /** The cluster's CA in PEM; empty if it can't be read. */
-    String authorityText() {
-        return PkiException.attempt(() -> PemFiles.text(certificate("ca"))).orElse("");
-    }
-
-    /** The server of our cluster in a kubeconfig; empty if the file or the entry is unusable. */
-    public Optional<String> server(String name) {
-        return PkiException.attempt(() -> new Kubeconfig(kubeconfig(name)).server(authorityText()))
-                .filter(server -> !server.isEmpty());
-    }
-
-    /**
-     * Changes only the server of our cluster in a user's kubeconfig.
-     *
-     * @return the {@link #server} that it had; if it had none, nothing changes
-     */
-    public Optional<String> pointAt(Profile user, String server) {
-        Optional<String> old = hasKubeconfig(user) ? server(user.name()) : Optional.empty();
-        if (old.isPresent()) {
-            Kubeconfig.addNamespace(kubeconfig(user.name()), user.commonName());
-            if (!old.get().equals(server)) {
-                new Kubeconfig(kubeconfig(user.name())).setServer(authorityText(), server);
-            }
-        }
-        return old;
-    }
-
-    /** Whether a kubeconfig exists, and has nothing but what we have written. */
-    public boolean isUnedited(String name) {
-        return PkiException.attempt(() -> !new Kubeconfig(kubeconfig(name)).isEdited())
-                .orElse(false);
-    }
-
-    /** Puts the administrator's present credentials into the kubeconfig for other machines. */
-    void refreshRemote() {
-        server(REMOTE)
-                .ifPresent(server -> writeKubeconfig(Profiles.admin(), server, kubeconfig(REMOTE)));
+    public Kubeconfigs kubeconfigs() {
+        return new Kubeconfigs(this);
     }
 
     private void writeRequest(Profile profile) {
@@ -327,38 +276,12 @@ public final class PkiDirectory {
      * @return the names that were renewed
      */
     public List<String> renew(PkiOptions options, List<Profile> profiles, boolean newKeys) {
-        List<String> renewed = new ArrayList<>();
-        Map<Profile.Authority, CertificateAuthority> authorities = new LinkedHashMap<>();
-        for (Profile profile : profiles) {
-            if (exists(profile.name())) {
-                CertificateAuthority authority =
-                        authorities.computeIfAbsent(profile.authority(), this::signingAuthority);
-                boolean replace =
-                        newKeys || (isAdministrator(profile) && !suitsEveryClient(profile));
-                if (replace) {
-                    PemFiles.keepAside(key(profile.name()));
-                }
-                renew(
-                        authority,
-                        profile,
-                        options,
-                        replace ? algorithm(profile, options).generate() : null);
-                renewed.add(profile.name());
-            }
-        }
-        if (renewed.isEmpty()) {
-            throw new PkiException(
-                    dir
-                            + " holds no certificates; create them with `jarnetes pki init --out "
-                            + dir
-                            + "`");
-        }
-        return List.copyOf(renewed);
+        return new PkiRenewal(this).renew(options, profiles, newKeys);
     }
 
     /** Signs an existing certificate anew, for other keys. */
     public void replaceKeys(Profile profile, PkiOptions options, KeyPair keys) {
-        renew(signingAuthority(profile.authority()), profile, options, keys);
+        new PkiRenewal(this).replaceKeys(profile, options, keys);
     }
 
     /** Whether a certificate exists, but isn't valid for all of these names and addresses. */
@@ -369,57 +292,15 @@ public final class PkiDirectory {
 
     /** Signs a server's certificate anew with the profile's names. Its key and other names stay. */
     public void addNames(Profile profile, Duration validity) {
-        Path file = certificate(profile.name());
-        X509Certificate old = PemFiles.certificate(file);
-        X509Certificate fresh =
-                signingAuthority(profile.authority())
-                        .issue(ServingNames.merged(profile, old), old.getPublicKey(), validity);
-        PemFiles.write(file, PemFiles.pem(fresh), false);
+        new PkiRenewal(this).addNames(profile, validity);
     }
 
-    /** An authority that can sign: its key belongs to it, and it hasn't expired. */
-    private CertificateAuthority signingAuthority(Profile.Authority which) {
-        CertificateAuthority authority = load(which);
-        Path file = certificate(which.file());
-        if (!authority.matches()) {
-            throw new PkiException(
-                    "%s and %s aren't an authority and its key: restore the matching pair"
-                            .formatted(file, key(which.file())));
-        }
-        if (left(authority.certificate()).isNegative()) {
-            throw new PkiException(
-                    "the certificate authority %s expired on %s, so it can't renew anything: run `jarnetes pki repair`, or outside a data directory create new certificates with `jarnetes pki init` in another directory"
-                            .formatted(file, authority.certificate().getNotAfter().toInstant()));
-        }
-        return authority;
+    /** Waits briefly if a key and its certificate are being replaced, which takes two renames. */
+    public void awaitReplacement(String name) {
+        PemFiles.awaitCommit(certificate(name));
     }
 
-    private void renew(
-            CertificateAuthority authority,
-            Profile profile,
-            PkiOptions options,
-            @Nullable KeyPair newKeys) {
-        X509Certificate old = PemFiles.certificate(certificate(profile.name()));
-        // Keeps the names that were requested when the certificate was first made.
-        Profile whole = profile.withHosts(Names.hosts(old));
-        KeyPair keys = newKeys != null ? newKeys : PemFiles.keys(key(profile.name()), old);
-        X509Certificate fresh = authority.issue(whole, keys.getPublic(), options.validity());
-        PemFiles.writePair(key(profile.name()), keys, certificate(profile.name()), fresh);
-        if (Files.exists(kubeconfig(profile.name()))) {
-            writeKubeconfig(
-                    profile,
-                    server(profile.name())
-                            .orElseThrow(() ->
-                                    new PkiException(
-                                            kubeconfig(profile.name())
-                                                    + " is damaged, or names no server for this cluster")));
-        }
-        if (isAdministrator(profile)) {
-            refreshRemote();
-        }
-    }
-
-    private boolean exists(String name) {
+    boolean exists(String name) {
         boolean certificate = Files.exists(certificate(name));
         boolean key = Files.exists(key(name));
         if (certificate != key) {
@@ -455,13 +336,15 @@ public final class PkiDirectory {
             throw new PkiException(dir + " can't be read: no such directory, or no permission", e);
         }
         if (entries.isEmpty()) {
-            throw new PkiException(
-                    dir
-                            + " holds no certificates; create them with `jarnetes pki init --out "
-                            + dir
-                            + "`");
+            throw noCertificates();
         }
         return List.copyOf(entries);
+    }
+
+    PkiException noCertificates() {
+        return new PkiException(
+                "%s holds no certificates; create them with `jarnetes pki init --out %s`"
+                        .formatted(dir, dir));
     }
 
     /**

@@ -183,9 +183,10 @@ public final class PkiRepair {
         Path file = pki.kubeconfig(profile.name());
         PemFiles.keepAside(file);
         boolean admin = PkiDirectory.isAdministrator(profile);
-        Kubeconfig.write(file, pki.content(profile, options.componentServer()), !admin);
+        Kubeconfig.write(
+                file, pki.kubeconfigs().content(profile, options.componentServer()), !admin);
         if (admin) {
-            pki.refreshRemote();
+            pki.kubeconfigs().refreshRemote();
         }
     }
 

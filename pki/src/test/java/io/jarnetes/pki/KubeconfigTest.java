@@ -74,7 +74,7 @@ class KubeconfigTest {
     }
 
     private String filled(String layout, String server) {
-        Kubeconfig.Content content = pki().content(Profiles.admin(), server);
+        Kubeconfig.Content content = pki().kubeconfigs().content(Profiles.admin(), server);
         return layout.replace("$SERVER", server)
                 .replace("$CA", base64(content.authority()))
                 .replace("$CERT", base64(content.login().getOrDefault(Kubeconfig.CERTIFICATE, "")))
@@ -104,7 +104,7 @@ class KubeconfigTest {
         Path admin = Files.writeString(pki().kubeconfig("admin"), filled(layout, SERVER));
         Path remote =
                 Files.writeString(pki().kubeconfig("remote"), filled(layout, "https://lab:1"));
-        assertThat(pki().pointAt(Profiles.admin(), OTHER_PORT)).contains(SERVER);
+        assertThat(pki().kubeconfigs().pointAt(Profiles.admin(), OTHER_PORT)).contains(SERVER);
         replaceKey(OTHER_PORT);
         assertThat(Files.readString(admin)).isEqualTo(filled(layout, OTHER_PORT));
         assertThat(Files.readString(remote)).isEqualTo(filled(layout, "https://lab:1"));

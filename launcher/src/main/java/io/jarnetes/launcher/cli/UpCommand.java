@@ -17,6 +17,7 @@ import io.jarnetes.launcher.snapshot.SavedCluster;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.up.ClusterSetup;
 import io.jarnetes.launcher.up.Detached;
 import io.jarnetes.launcher.up.LabContainer;
 import io.jarnetes.launcher.up.Owner;
@@ -270,7 +271,7 @@ public final class UpCommand extends OwnCommand {
         PrintStream out = invocation.out();
         Platform.current().listenForStop(options.dataDir(), () -> invocation.stop().complete(null));
         try (RunningCluster cluster =
-                RunningCluster.start(
+                ClusterSetup.start(
                         options,
                         staticPods.get(),
                         Programs.all(),

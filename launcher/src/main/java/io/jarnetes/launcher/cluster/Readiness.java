@@ -32,7 +32,7 @@ public final class Readiness {
     private final ApiProbe api;
     private final Progress progress;
     private final Map<String, Check> open = new LinkedHashMap<>();
-    private final Instant began = Instant.now();
+    private final Instant began;
 
     private record Check(String detail, BooleanSupplier holds) {
         CompletableFuture<Boolean> ask() {
@@ -40,14 +40,19 @@ public final class Readiness {
         }
     }
 
+    /**
+     * @param began a Lease counts only if it was renewed after this time
+     */
     public Readiness(
             ApiProbe api,
             EtcdProbe etcd,
             UpOptions options,
             CommandLines lines,
             String identity,
+            Instant began,
             Progress progress) {
         this.api = api;
+        this.began = began;
         this.progress = progress;
         String url = lines.apiserverUrl();
         open.put("etcd", new Check(String.join(" ", lines.etcdEndpoints()), etcd::healthy));

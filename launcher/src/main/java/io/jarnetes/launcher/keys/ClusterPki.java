@@ -7,6 +7,7 @@ import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.WorkerFiles;
 import io.jarnetes.launcher.network.BindAddress;
 import io.jarnetes.pki.Algorithm;
+import io.jarnetes.pki.JoinFiles;
 import io.jarnetes.pki.PkiCheck;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.pki.PkiOptions;
@@ -77,13 +78,27 @@ public record ClusterPki(UpOptions options, CommandLines lines) {
     public void repair(Consumer<String> report) {
         PkiOptions wanted = pkiOptions();
         new PkiRepair(directory(), wanted, report).repairAll(profiles(wanted.hosts()));
-        writeWorkerFiles();
+        writeWorkerFiles(report);
     }
 
-    public void writeWorkerFiles() {
-        if (options.workers().enabled()) {
-            new WorkerFiles(options.dataDir())
-                    .write(directory(), lines.apiserverUrl(options.workers().host()));
+    /**
+     * @param report receives instructions if the workers get a new CA certificate
+     */
+    public void writeWorkerFiles(Consumer<String> report) {
+        if (!options.workers().enabled()) {
+            return;
+        }
+        WorkerFiles files = new WorkerFiles(options.dataDir());
+        boolean newAuthority = new JoinFiles(files.join()).hasOutdatedAuthority(directory());
+        files.write(directory(), lines.apiserverUrl(options.workers().host()));
+        if (newAuthority) {
+            report.accept(
+                    files.join()
+                            + " has the new CA certificate. Workers that run our image and mount this folder request new certificates by themselves");
+            report.accept(
+                    "on any other worker, copy these files again, delete the kubelet's kubeconfig and /var/lib/kubelet/pki, and restart the kubelet and kube-proxy");
+            report.accept(
+                    "once the workers are Ready, restart the Pods that call the API server, starting with `kubectl -n kube-system rollout restart deployment`");
         }
     }
 }

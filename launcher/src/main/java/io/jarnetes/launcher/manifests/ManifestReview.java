@@ -4,6 +4,7 @@ import io.jarnetes.launcher.text.SecretFlags;
 import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -114,31 +115,63 @@ public record ManifestReview(Manifests manifests) {
 
     /** The edits of command and volumes since the component was last healthy. */
     public List<String> suspects(Manifest manifest) {
-        Manifest original = manifests.original(manifest);
-        Manifest healthy =
-                manifests
-                        .saved(manifest.key())
-                        .map(saved -> new ManifestWriter(manifests).merge(saved, original))
-                        .orElse(original);
+        Manifest healthy = lastHealthy(manifest);
         List<String> edits = new ArrayList<>();
         if (!manifest.program().equals(healthy.program())) {
-            edits.add("the command " + GoQuote.of(manifest.program()));
+            edits.add("changed the command to " + GoQuote.of(manifest.program()));
         }
         manifest.differingFlags(healthy)
                 .forEach(name -> edits.add(change(healthy, manifest, name)));
         if (edits.isEmpty()
                 && !Set.copyOf(manifests.args(manifest))
                         .equals(Set.copyOf(manifests.args(healthy)))) {
-            edits.add("other volumes");
+            edits.add("changed the volumes");
         }
         return edits;
+    }
+
+    /** The last healthy manifest of the same component, with the ports of this start. */
+    private Manifest lastHealthy(Manifest manifest) {
+        Manifest original = manifests.original(manifest);
+        return manifests
+                .saved(manifest.key())
+                .map(saved -> new ManifestWriter(manifests).merge(saved, original))
+                .orElse(original);
+    }
+
+    /** Whether a recent edit can leave the component running, but cut off from the others. */
+    public boolean mayDisconnect(Manifest manifest) {
+        Manifest healthy = lastHealthy(manifest);
+        return manifest.differingFlags(healthy).stream()
+                .anyMatch(flag ->
+                        switch (flag) {
+                            case "etcd-servers" ->
+                                    Collections.disjoint(urls(manifest, flag), urls(healthy, flag));
+                            case "listen-client-urls", "listen-peer-urls" ->
+                                    !urls(manifest, flag).containsAll(urls(healthy, flag));
+                            case "etcd-cafile",
+                                    "etcd-certfile",
+                                    "etcd-keyfile",
+                                    "kubeconfig",
+                                    "secure-port",
+                                    "leader-elect-identity" ->
+                                    true;
+                            default -> false;
+                        });
+    }
+
+    private static List<String> urls(Manifest manifest, String flag) {
+        return manifest.flag(flag).stream()
+                .flatMap(word -> Stream.of(Manifest.valueOf(word).split(",", -1)))
+                .map(url -> url.replaceFirst("//(localhost|0\\.0\\.0\\.0):", "//127.0.0.1:"))
+                .toList();
     }
 
     static String change(Manifest old, Manifest now, String flag) {
         String before = SecretFlags.masked(String.join(" ", old.flag(flag)));
         String after = SecretFlags.masked(String.join(" ", now.flag(flag)));
         return after.isEmpty()
-                ? "no " + before
-                : before.isEmpty() ? after : after + " instead of " + before;
+                ? "removed " + before
+                : before.isEmpty() ? "added " + after : after + " instead of " + before;
     }
 }

@@ -102,7 +102,7 @@ public record ManifestWriter(Manifests manifests) {
         return changes.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "%s overrules `up`: it has %s"
+                        "%s overrides flags of `up`: %s"
                                 .formatted(manifest.fileName(), String.join(", ", changes)));
     }
 

@@ -8,6 +8,7 @@ import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.pki.PkiDirectory;
+import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,6 +57,16 @@ public final class ApiProbe implements AutoCloseable {
      * @param limit for each request
      */
     public static ApiProbe administrator(String server, PkiDirectory pki, Duration limit) {
+        try {
+            return withAdminFiles(server, pki, limit);
+        } catch (TlsException | IllegalStateException e) {
+            // `up` replaces the administrator's key and certificate shortly after the first start.
+            pki.awaitReplacement("admin");
+            return withAdminFiles(server, pki, limit);
+        }
+    }
+
+    private static ApiProbe withAdminFiles(String server, PkiDirectory pki, Duration limit) {
         return new ApiProbe(
                 identified(
                         server, pki.certificate("admin"), pki.key("admin"), pki.certificate("ca")),

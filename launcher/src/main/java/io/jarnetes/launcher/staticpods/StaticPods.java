@@ -23,6 +23,7 @@ import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
+import io.jarnetes.launcher.timeout.StopSignal;
 import io.jarnetes.node.ContainerRun;
 import io.jarnetes.node.ControlPlaneNode;
 import io.jarnetes.node.StaticPod;
@@ -36,8 +37,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -65,8 +64,8 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
             return run != null && run.isRunning();
         }
 
-        boolean isUnready() {
-            return run != null && run.isRunning() && !run.isReady();
+        boolean needsProbe() {
+            return run != null && run.isRunning() && !run.passedLastProbe();
         }
     }
 
@@ -76,7 +75,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
     private final ServerTime time;
     private final Consumer<String> notices;
     private final ReplacedData data;
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final StopSignal signal = new StopSignal();
     private final Map<String, Active> active = new ConcurrentHashMap<>();
 
     /** For each component that was launched, the Pod that was last acted on; empty for none. */
@@ -138,11 +137,13 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
     private synchronized Active next(Line line) {
         String name = line.component();
         ManifestWriter writer = new ManifestWriter(manifests);
+        // Read first, so that a manifest which appears during a failed update counts as a change.
+        ObjectNode before = podOf(manifests.find(name).orElse(null));
         Manifest manifest;
         try {
             manifest = writer.update(name, line.program(), line.args());
         } catch (UserException e) {
-            applied.put(name, podOf(manifests.find(name).orElse(null)));
+            applied.put(name, before);
             active.remove(name);
             throw e;
         }
@@ -190,7 +191,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
                 .daemon()
                 .start(() -> {
                     String reported = "";
-                    while (pause(period)) {
+                    while (signal.pause(period)) {
                         try {
                             work.run();
                             reported = "";
@@ -204,21 +205,12 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
                 });
     }
 
-    private boolean pause(Duration length) {
-        try {
-            return !closed.await(length.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
     /** The components whose manifests have changed, and whether each has a valid one now. */
     private synchronized Map<String, Boolean> changes() {
         List<Manifest> before = files;
         files = manifests.files();
         // An editor may have emptied or renamed the file that it is saving.
-        if (!files.equals(before) || closed.getCount() == 0 || retireRemovedMembers()) {
+        if (!files.equals(before) || signal.isStopped() || retireRemovedMembers()) {
             return Map.of();
         }
         Map<String, Manifest> chosen = Manifests.chosen(files);
@@ -286,7 +278,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
 
     private void probe() {
         Map<String, Active> asked = Map.copyOf(active);
-        if (asked.values().stream().noneMatch(Active::isUnready)
+        if (asked.values().stream().noneMatch(Active::needsProbe)
                 && System.nanoTime() - probedNanos < PROBE_WHEN_READY.toNanos()) {
             return;
         }
@@ -310,11 +302,12 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
     }
 
     private synchronized void probed(Active each, ComponentHealth row, boolean works) {
-        Objects.requireNonNull(each.run()).probed(row.healthy());
-        if (works && closed.getCount() > 0) {
+        if (works && !signal.isStopped()) {
             data.healthy(row.name());
             manifests.keep(each.manifest());
         }
+        // Last, so that `status` knows the manifest to be good once the Pod is Ready.
+        Objects.requireNonNull(each.run()).probed(row.healthy());
     }
 
     /** Lets a ready cluster show its Pods. It works without them, so the wait has a limit. */
@@ -322,7 +315,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
         ProgressTimeout timeout = new ProgressTimeout(MIRROR_LIMIT);
         while (active.values().stream()
                 .anyMatch(each -> each.runs() && !settled.contains(each.pod()))) {
-            if (stop.isDone() || timeout.exhausted() || !pause(LOOK.dividedBy(10))) {
+            if (stop.isDone() || timeout.exhausted() || !signal.pause(LOOK.dividedBy(10))) {
                 return;
             }
         }
@@ -340,13 +333,13 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
 
     @Override
     public void notice(String sentence) {
-        if (closed.getCount() > 0) {
+        if (!signal.isStopped()) {
             notices.accept(sentence);
         }
     }
 
     @Override
     public synchronized void close() {
-        closed.countDown();
+        signal.stop();
     }
 }

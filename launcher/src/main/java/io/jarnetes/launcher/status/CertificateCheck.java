@@ -20,10 +20,12 @@ final class CertificateCheck {
      */
     static List<Finding> findings(Path dir, boolean thorough) {
         ClusterPki cluster = ClusterPki.ofLastStart(dir);
-        // A fault must be seen twice, because a key and its certificate aren't replaced in one
-        // step.
-        List<PkiCheck.Fault> faults =
-                cluster.faults(thorough).isEmpty() ? List.of() : cluster.faults(true);
+        List<PkiCheck.Fault> faults = cluster.faults(thorough);
+        if (!faults.isEmpty()) {
+            // Check again, in case a key and its certificate were being replaced.
+            faults.forEach(fault -> cluster.directory().awaitReplacement(fault.owner()));
+            faults = cluster.faults(true);
+        }
         if (faults.isEmpty()) {
             return List.of();
         }

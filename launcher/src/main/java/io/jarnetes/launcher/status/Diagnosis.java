@@ -6,7 +6,6 @@ import io.jarnetes.launcher.cluster.StatusTable;
 import io.jarnetes.launcher.cluster.Survey;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.launcher.keys.EncryptionFiles;
 import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.network.ApiProbe;
 import java.nio.file.Path;
@@ -97,15 +96,8 @@ public final class Diagnosis {
         boolean serves = answers && etcdWorks && !found.blocked();
         ObjectCheck objects = new ObjectCheck(seen, found);
         for (Finding finding :
-                EncryptionCheck.findings(
-                        seen.cures().dir(),
-                        serves ? objects.errors() : List.of(),
-                        table().healthy())) {
-            // A cluster becomes ready without its Secrets.
-            found.add(
-                    finding,
-                    !survey.get(ApiProbe.READY).ok()
-                            || !EncryptionFiles.of(seen.cures().dir()).onlySecrets());
+                EncryptionCheck.findings(seen, serves ? objects.errors() : List.of())) {
+            found.add(finding, EncryptionCheck.blocks(seen));
             found.explain("kube-apiserver");
         }
         components.stopped();

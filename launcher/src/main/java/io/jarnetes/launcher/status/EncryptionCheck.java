@@ -1,10 +1,12 @@
 package io.jarnetes.launcher.status;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.launcher.cluster.MemberAnswers;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.keys.ClusterPki;
 import io.jarnetes.launcher.keys.EncryptionFiles;
 import io.jarnetes.launcher.keys.UnreadableValues;
+import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,16 +36,18 @@ final class EncryptionCheck {
     /**
      * @param errors the API server's, for values that it can't read. With AES-CBC, a wrong key
      *     sometimes shows only as a value that can't be decoded
-     * @param healthy whether everything else works; if not, the file is validated in any case
      */
-    static List<Finding> findings(Path dir, List<String> errors, boolean healthy) {
+    static List<Finding> findings(Evidence seen, List<String> errors) {
+        Path dir = seen.cures().dir();
         Remembered remembered = Remembered.read(dir);
         EncryptionFiles files = new EncryptionFiles(dir, remembered);
         boolean suspected = String.join("\n", errors).contains("unable to transform key");
-        boolean askEtcd = !errors.isEmpty() || !files.isCheckedByApiServer();
+        boolean askEtcd =
+                (!errors.isEmpty() || !files.isCheckedByApiServer())
+                        && seen.survey().members().stream().anyMatch(MemberAnswers::answers);
         boolean inOtherContainer =
                 !files.inUse().startsWith(dir) && remembered.process().elsewhere();
-        if ((healthy && !askEtcd) || inOtherContainer) {
+        if ((seen.table().healthy() && !askEtcd) || inOtherContainer) {
             return List.of();
         }
         EncryptionCheck check = new EncryptionCheck(dir, files);
@@ -52,6 +56,14 @@ final class EncryptionCheck {
                 .or(() -> askEtcd ? check.storedValues(suspected) : Optional.empty())
                 .stream()
                 .toList();
+    }
+
+    /** Whether a finding prevents readiness. Unreadable Secrets alone don't. */
+    static boolean blocks(Evidence seen) {
+        EncryptionFiles files = EncryptionFiles.of(seen.cures().dir());
+        return !files.onlySecrets()
+                || (!seen.survey().get(ApiProbe.READY).ok()
+                        && EncryptionFiles.fault(files.inUse()).isPresent());
     }
 
     static List<Finding> inEtcd(Path dir) {

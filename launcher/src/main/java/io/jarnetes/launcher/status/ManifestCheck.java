@@ -14,18 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds manifests that are missing or invalid, and edits since which a component is unhealthy. */
 record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
-
-    /**
-     * With a wrong one of these, a component runs but never works. Otherwise it may be starting.
-     */
-    private static final Pattern CONNECTION =
-            Pattern.compile(
-                    "--(etcd-(servers|cafile|certfile|keyfile)|listen-(client|peer)-urls|secure-port|kubeconfig|leader-elect-identity)=");
 
     /**
      * @param edits false if something else explains unhealthy components
@@ -97,21 +89,26 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
         if (edits.isEmpty() || status.state() == State.STOPPED || !seen.fault(name).isEmpty()) {
             return;
         }
-        String since = " since %s has %s".formatted(manifest.fileName(), edits);
+        String afterEdit = " after an edit of %s (%s)".formatted(manifest.fileName(), edits);
         // In a crash loop, it runs for a moment now and then.
         boolean blamed =
                 Stream.of(edits.split("[ ,=]"))
                         .anyMatch(word ->
                                 word.startsWith("--") && status.lastReason().contains(word));
         if ((status.state() != State.RUNNING || blamed) && !ComponentCheck.isVictim(status)) {
-            add(name, name + " fails" + since + ": " + status.lastReason(), manifest.file(), true);
-        } else if (MemberSlot.isName(name)
-                || healthy(name.equals("kube-apiserver") ? "etcd-.*" : "kube-apiserver")) {
             add(
                     name,
-                    name + " isn't healthy" + since,
+                    name + " fails" + afterEdit + ": " + status.lastReason(),
                     manifest.file(),
-                    CONNECTION.matcher(edits).find());
+                    true);
+        } else if (MemberSlot.isName(name)
+                || healthy(name.equals("kube-apiserver") ? "etcd-.*" : "kube-apiserver")) {
+            // After any other kind of edit, the component may just be slow to start.
+            add(
+                    name,
+                    name + " isn't healthy" + afterEdit,
+                    manifest.file(),
+                    new ManifestReview(manifests).mayDisconnect(manifest));
         }
     }
 

@@ -87,7 +87,7 @@ public final class Credentials {
             pki.issue(pkiOptions, profiles);
             pki.encryption();
             writeRemoteKubeconfig(notice);
-            cluster.writeWorkerFiles();
+            cluster.writeWorkerFiles(notice);
         }
         if (options.temporary()) {
             pki.token(Profiles.admin());
@@ -102,7 +102,7 @@ public final class Credentials {
                         () -> pointKubeconfigs(profiles, notice),
                         this::addNames,
                         () -> writeRemoteKubeconfig(notice),
-                        cluster::writeWorkerFiles);
+                        () -> cluster.writeWorkerFiles(notice));
         for (Runnable step : steps) {
             try {
                 step.run();
@@ -123,7 +123,7 @@ public final class Credentials {
         String server = lines.apiserverUrl();
         Map<String, String> before = new TreeMap<>();
         for (Profile user : profiles) {
-            pki.pointAt(user, server).ifPresent(old -> before.put(user.name(), old));
+            pki.kubeconfigs().pointAt(user, server).ifPresent(old -> before.put(user.name(), old));
         }
         before.forEach((name, old) -> {
             if (!old.equals(server) && Collections.frequency(before.values(), old) == 1) {
@@ -178,14 +178,16 @@ public final class Credentials {
      */
     private void writeRemoteKubeconfig(Consumer<String> notice) {
         if (remoteServer.isPresent()) {
-            if (Files.exists(remoteKubeconfig()) && pki.server(PkiDirectory.REMOTE).isEmpty()) {
+            if (Files.exists(remoteKubeconfig())
+                    && pki.kubeconfigs().server(PkiDirectory.REMOTE).isEmpty()) {
                 notice.accept(remoteKubeconfig() + " is damaged: writing it again");
             }
             pki.writeKubeconfig(Profiles.admin(), remoteServer.get(), remoteKubeconfig());
             return;
         }
         try {
-            if (Files.exists(remoteKubeconfig()) && pki.isUnedited(PkiDirectory.REMOTE)) {
+            if (Files.exists(remoteKubeconfig())
+                    && pki.kubeconfigs().isUnedited(PkiDirectory.REMOTE)) {
                 Files.delete(remoteKubeconfig());
             }
         } catch (IOException e) {
@@ -206,6 +208,9 @@ public final class Credentials {
 
     /** Whether the user has a kubeconfig with another server than that of this start. */
     boolean pointsElsewhere(Profile user) {
-        return pki.server(user.name()).filter(old -> !old.equals(lines.apiserverUrl())).isPresent();
+        return pki.kubeconfigs()
+                .server(user.name())
+                .filter(old -> !old.equals(lines.apiserverUrl()))
+                .isPresent();
     }
 }

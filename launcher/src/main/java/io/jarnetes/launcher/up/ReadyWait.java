@@ -16,6 +16,7 @@ import io.jarnetes.launcher.status.Finding;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.text.pem.TlsException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -32,30 +33,39 @@ public record ReadyWait(
         Credentials credentials,
         Components components) {
 
-    private static final long LOOK_NANOS = 10_000_000;
+    private static final long POLL_NANOS = 10_000_000;
 
     /** A broken cluster may wait for hours. */
-    private static final long BROKEN_LOOK_NANOS = 300_000_000;
+    private static final long BROKEN_POLL_NANOS = 300_000_000;
 
     /**
+     * @param launched when the components were started
      * @param notReady is told what keeps the cluster from becoming ready, whenever that changes
      * @return false if {@code stop} completes first
      * @throws UserException if a component fails
      */
-    public boolean await(CompletableFuture<Void> stop, Progress shown, Consumer<String> notReady) {
+    public boolean await(
+            Instant launched,
+            CompletableFuture<Void> stop,
+            Progress shown,
+            Consumer<String> notReady) {
         try (StallWatch watch = new StallWatch(directory.path(), components, shown)) {
             String causes = "";
+            Instant since = launched;
             while (!stop.isDone()) {
                 CompletableFuture<String> change = watch.change(causes);
                 CompletableFuture<Object> over =
                         CompletableFuture.anyOf(stop, components.failed(), change);
-                if (readyBefore(over, watch, causes.isEmpty() ? LOOK_NANOS : BROKEN_LOOK_NANOS)) {
+                if (readyBefore(
+                        over, since, watch, causes.isEmpty() ? POLL_NANOS : BROKEN_POLL_NANOS)) {
                     return true;
                 }
                 if (components.failed().isDone() && !stop.isDone()) {
                     throw new UserException(components.failed().join());
                 }
                 if (change.isDone()) {
+                    // A component that renewed its Lease earlier may have failed by now.
+                    since = Instant.now();
                     causes = change.join();
                     if (!causes.isEmpty()) {
                         notReady.accept(causes);
@@ -74,7 +84,8 @@ public record ReadyWait(
     }
 
     /** Checks everything anew, because a repair may replace certificates or all data. */
-    private boolean readyBefore(CompletableFuture<?> over, StallWatch watch, long pauseNanos) {
+    private boolean readyBefore(
+            CompletableFuture<?> over, Instant since, StallWatch watch, long pauseNanos) {
         PkiDirectory pki = credentials.pki();
         // Requests that still wait for an answer mustn't delay the stop or the error.
         AtomicReference<Runnable> abort = new AtomicReference<>(() -> {});
@@ -99,10 +110,11 @@ public record ReadyWait(
                                 Manifests.followed(options),
                                 lines,
                                 directory.identity(),
+                                since,
                                 watch);
                 while (!over.isDone() && certificates.equals(certificateDates())) {
                     if (readiness.look() && components.waiting().isEmpty()) {
-                        nameFaultyKeys(api, watch);
+                        reportFaultyKeys(api, watch);
                         return !over.isDone();
                     }
                     LockSupport.parkNanos(pauseNanos);
@@ -110,14 +122,14 @@ public record ReadyWait(
             } catch (UserException | TlsException | IllegalStateException e) {
                 // The probes' own certificates are damaged.
                 watch.cannotCheck(Sentence.of(e));
-                LockSupport.parkNanos(BROKEN_LOOK_NANOS);
+                LockSupport.parkNanos(BROKEN_POLL_NANOS);
             }
         }
         return false;
     }
 
     /** The components run without some of the files, and without reading the Secrets. */
-    private void nameFaultyKeys(ApiProbe api, Progress shown) {
+    private void reportFaultyKeys(ApiProbe api, Progress shown) {
         if (!directory.isFresh()
                 && (credentials.awaitsRepair() || !api.ask(ApiProbe.READS_SECRETS).ok())) {
             String status = new Cures(directory.path()).jarnetes("status");

@@ -10,7 +10,6 @@ import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.Component;
-import io.jarnetes.launcher.cluster.ComponentRules;
 import io.jarnetes.launcher.cluster.Components;
 import io.jarnetes.launcher.cluster.Controls;
 import io.jarnetes.launcher.cluster.EtcdMembers;
@@ -18,31 +17,24 @@ import io.jarnetes.launcher.cluster.RestartPolicy;
 import io.jarnetes.launcher.cluster.Switches;
 import io.jarnetes.launcher.cluster.UpConsole;
 import io.jarnetes.launcher.directory.DataDirectory;
-import io.jarnetes.launcher.directory.Ports;
-import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.StatusFile;
 import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.members.MemberStarts;
 import io.jarnetes.launcher.reset.Snapshots;
-import io.jarnetes.launcher.snapshot.SavedCluster;
-import io.jarnetes.launcher.snapshot.Staging;
-import io.jarnetes.launcher.staticpods.ManifestRules;
 import io.jarnetes.launcher.staticpods.StaticPods;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.workers.DockerWorkers;
-import io.jarnetes.launcher.workers.WorkerRules;
 import io.jarnetes.node.ControlPlaneNode;
-import io.jarnetes.os.Platform;
 import io.jarnetes.pki.PkiDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -81,13 +73,14 @@ public final class RunningCluster implements AutoCloseable {
 
     private final CompletableFuture<Void> wasReady = new CompletableFuture<>();
     private Map<String, Supplier<Program>> usualPrograms = Map.of();
+    private volatile Instant launched = Instant.EPOCH;
     private @Nullable Snapshots snapshots;
     private @Nullable UpConsole console;
 
     /** False for an ordinary start, which shouldn't spend time on looking for them. */
     private boolean mayHaveSpareNodes;
 
-    private RunningCluster(
+    RunningCluster(
             DataDirectory directory,
             CommandLines lines,
             UpOptions options,
@@ -124,113 +117,30 @@ public final class RunningCluster implements AutoCloseable {
     }
 
     /**
-     * Starts everything, but returns early, without being ready, once {@code stop} completes.
-     *
-     * @param staticPods whether to switch them on; a directory that has them keeps them anyway
-     * @param programs all programs, by name
-     * @param from the data of a new cluster, which is closed when it has been copied; null for none
-     * @param notReady is told why an existing cluster can't become ready, and the start then waits
-     *     for a repair. If it is null, the start fails instead
+     * Starts the components, and stops them again if that fails. See {@link ClusterSetup#start}.
      */
-    public static RunningCluster start(
-            UpOptions options,
-            boolean staticPods,
+    void start(
             Map<String, Supplier<Program>> programs,
-            boolean inLab,
-            @Nullable SavedCluster from,
             @Nullable UpConsole console,
-            Progress progress,
             @Nullable Consumer<String> notReady,
-            CompletableFuture<Void> stop) {
-
-        DataDirectory directory = DataDirectory.open(options.dataDir());
-        DockerWorkers workers = new DockerWorkers(directory.path());
+            CompletableFuture<Void> stop,
+            boolean existing) {
+        this.console = console;
+        this.usualPrograms = programs;
         try {
-            check(directory, options);
-            if (staticPods || Manifests.of(directory.path()).isPresent()) {
-                ManifestRules.check(options);
-            }
-            Staging.cleanUp(directory.path());
-            UpOptions placed =
-                    options.withWorkers(workers.prepare(options.workers(), progress, stop));
-            if (from != null) {
-                directory.adopt(from.identity(), placed.nodes());
-            }
-            List<String> flags = StartFlags.of(placed, console == null ? null : console.choice());
-            Optional<String> difference =
-                    StartFlags.difference(Remembered.read(directory.path()), placed, flags);
-            directory.startsWith(flags);
-            RunningCluster cluster = place(directory, placed, staticPods, workers, inLab, progress);
-            difference.ifPresent(progress::notice);
-            cluster.mayHaveSpareNodes =
-                    difference.isPresent()
-                            || from != null
-                            || !new Swap(directory.path()).replaced().isEmpty();
-            if (from != null) {
-                try (from) {
-                    from.fill(directory.path()).ifPresent(progress::notice);
-                }
-                progress.notice(
-                        "copied the saved cluster; certificates and tokens that it has issued aren't valid here");
-            }
-            cluster.completeFiles();
-            cluster.console = console;
-            cluster.usualPrograms = programs;
-            try {
-                cluster.run(stop, notReady, from != null || !directory.isFresh());
-            } catch (RuntimeException | Error e) {
-                cluster.stopAll();
-                throw e;
-            }
-            return cluster;
+            run(stop, notReady, existing);
         } catch (RuntimeException | Error e) {
-            workers.discard(progress);
-            discard(directory, e);
-            directory.close();
+            stopAll();
             throw e;
         }
     }
 
-    /** Fills a data directory with everything that the components need, without starting them. */
-    public static RunningCluster prepare(DataDirectory directory, UpOptions options) {
-        check(directory, options);
-        RunningCluster cluster =
-                place(
-                        directory,
-                        options,
-                        false,
-                        new DockerWorkers(directory.path()),
-                        false,
-                        Progress.silent());
-        cluster.completeFiles();
-        return cluster;
-    }
-
-    private static void check(DataDirectory directory, UpOptions options) {
-        ComponentRules.check(options);
-        WorkerRules.check(options, Remembered.read(directory.path()));
-        directory.check(options);
-    }
-
-    private static RunningCluster place(
-            DataDirectory directory,
-            UpOptions options,
-            boolean staticPods,
-            DockerWorkers workers,
-            boolean inLab,
-            Progress progress) {
-        Ports ports = Ports.choose(options, directory.slots());
-        directory.remember(options, ports, Platform.current().hostName());
-        if (staticPods) {
-            Manifests.enable(directory.path(), inLab);
-        }
-        CommandLines lines =
-                new CommandLines(options, ports, directory.path(), directory.identity());
-        return new RunningCluster(directory, lines, options, workers, inLab, progress);
+    void expectSpareNodes() {
+        mayHaveSpareNodes = true;
     }
 
     /** The members' data is checked meanwhile, so that the start doesn't wait for that. */
-    private void completeFiles() {
+    void completeFiles() {
         CompletableFuture<Void> checked =
                 CompletableFuture.runAsync(
                         starts::load, task -> Thread.ofPlatform().daemon().start(task));
@@ -247,14 +157,6 @@ public final class RunningCluster implements AutoCloseable {
         return inLab;
     }
 
-    private static void discard(DataDirectory directory, Throwable why) {
-        try {
-            directory.discard();
-        } catch (UserException e) {
-            why.addSuppressed(e);
-        }
-    }
-
     private Component launch(CommandLines.Line line) {
         CommandLines.Line current = switches.current(line);
         return staticPods == null
@@ -262,32 +164,32 @@ public final class RunningCluster implements AutoCloseable {
                 : staticPods.launch(current, this::begin);
     }
 
+    private Program newProgram(CommandLines.Line line) {
+        return switch (line.program()) {
+            case "etcd" -> starts.program(line.component());
+            case "kube-apiserver" -> new KubeApiserver(members.tap());
+            case "kube-controller-manager" -> new KubeControllerManager(headStart);
+            case ControlPlaneNode.NAME ->
+                    new ControlPlaneNode(
+                            pki().kubeconfig(ControlPlaneNode.NAME),
+                            pki().kubeconfig("admin"),
+                            options.components().checkPods(),
+                            Objects.requireNonNull(staticPods));
+            default ->
+                    workers.program(line.component())
+                            .orElseGet(() ->
+                                    Objects.requireNonNull(
+                                                    usualPrograms.get(line.program()),
+                                                    line.program())
+                                            .get());
+        };
+    }
+
     private Component begin(CommandLines.Line line, UnaryOperator<Program> wrap) {
-        Map<String, Supplier<Program>> programs = new HashMap<>(usualPrograms);
-        programs.put("etcd", () -> starts.program(line.component()));
-        programs.put("kube-apiserver", () -> new KubeApiserver(members.tap()));
-        programs.put("kube-controller-manager", () -> new KubeControllerManager(headStart));
-        StaticPods pods = staticPods;
-        if (pods != null) {
-            programs.put(
-                    ControlPlaneNode.NAME,
-                    () ->
-                            new ControlPlaneNode(
-                                    pki().kubeconfig(ControlPlaneNode.NAME),
-                                    pki().kubeconfig("admin"),
-                                    options.components().checkPods(),
-                                    pods));
-        }
-        workers.program(line.component())
-                .ifPresent(worker -> programs.put(worker.name(), () -> worker));
-        Supplier<Program> program = programs.get(line.program());
-        if (program == null) {
-            throw new IllegalStateException("no program " + line.program());
-        }
         if (line.program().equals("kube-apiserver")) {
             credentials.keepEncryptionKeys(progress::notice);
         }
-        Program started = program.get();
+        Program started = newProgram(line);
         running.add(started);
         Component component =
                 Component.start(
@@ -309,17 +211,20 @@ public final class RunningCluster implements AutoCloseable {
     private void restore(String staged, CompletableFuture<Void> stop) {
         progress.notice("restarting on a restored snapshot");
         members.liftFaults();
-        switches.restartAround(() -> new Swap(directory.path()).run(staged));
+        switches.restartAround(() -> {
+            new Swap(directory.path()).run(staged);
+            launched = Instant.now();
+        });
         if (!awaitReady(stop, Progress.silent(), failWith("the snapshot is restored, but "))) {
             throw new UserException("the snapshot is restored, but the control plane was stopped");
         }
         // If this restore has repaired a start, its caller expects jarnetes.env.
         CompletableFuture.anyOf(wasReady, stop, failed()).join();
-        nameSpareNodes();
+        reportSpareNodes();
         progress.notice("ready again");
     }
 
-    private void nameSpareNodes() {
+    private void reportSpareNodes() {
         SpareNodes.notice(options, apiServer(), pki()).ifPresent(progress::notice);
     }
 
@@ -354,6 +259,7 @@ public final class RunningCluster implements AutoCloseable {
         if (!directory.isFresh()) {
             credentials.startCheck();
         }
+        launched = Instant.now();
         components.startAll();
         if (staticPods != null) {
             staticPods.watch();
@@ -367,37 +273,41 @@ public final class RunningCluster implements AutoCloseable {
             }
         }
         if (awaitReady(stop, progress, notReady != null && existing ? notReady : failWith(""))) {
-            components.ready();
-            if (staticPods != null) {
-                staticPods.awaitMirrors(stop);
-            }
-            var _ = headStart.completeOnTimeout(null, HEAD_START_MILLIS, TimeUnit.MILLISECONDS);
-            credentials.remoteAccess().ifPresent(progress::notice);
-            if (mayHaveSpareNodes) {
-                nameSpareNodes();
-            }
-            // The members may change between reading and writing their URLs.
-            synchronized (directory) {
-                directory.ready(EnvFile.text(this));
-            }
-            wasReady.complete(null);
-            // A temporary control plane makes the key only when its kubeconfig is asked for, so
-            // that it doesn't take CPU time from the first test.
-            if (!options.temporary()) {
-                administratorKey.replaceAfter(headStart);
-            }
+            announceReady(stop);
+        }
+    }
+
+    private void announceReady(CompletableFuture<Void> stop) {
+        components.ready();
+        if (staticPods != null) {
+            staticPods.awaitMirrors(stop);
+        }
+        var _ = headStart.completeOnTimeout(null, HEAD_START_MILLIS, TimeUnit.MILLISECONDS);
+        credentials.remoteAccess().ifPresent(progress::notice);
+        if (mayHaveSpareNodes) {
+            reportSpareNodes();
+        }
+        // The members may change between reading and writing their URLs.
+        synchronized (directory) {
+            directory.ready(EnvFile.text(this));
+        }
+        wasReady.complete(null);
+        // A temporary control plane makes the key only when its kubeconfig is asked for, so
+        // that it doesn't take CPU time from the first test.
+        if (!options.temporary()) {
+            administratorKey.replaceAfter(headStart);
         }
     }
 
     private boolean awaitReady(
             CompletableFuture<Void> stop, Progress shown, Consumer<String> notReady) {
         return new ReadyWait(directory, lines, options, credentials, components)
-                .await(stop, shown, notReady);
+                .await(launched, stop, shown, notReady);
     }
 
-    private static Consumer<String> failWith(String beginning) {
+    private static Consumer<String> failWith(String prefix) {
         return causes -> {
-            throw new UserException(beginning + "the control plane can't become ready:\n" + causes);
+            throw new UserException(prefix + "the control plane can't become ready:\n" + causes);
         };
     }
 

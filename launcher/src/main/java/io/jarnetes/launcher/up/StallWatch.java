@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.up;
 
+import io.jarnetes.base.Load;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.cluster.Components;
@@ -7,6 +8,7 @@ import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.status.Diagnosis;
 import io.jarnetes.launcher.status.Finding;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
+import io.jarnetes.launcher.timeout.StopSignal;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,8 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 
 /**
@@ -28,7 +29,10 @@ final class StallWatch implements Progress, AutoCloseable {
     private static final Duration STALL_LIMIT = Duration.ofSeconds(180);
 
     private static final Duration PAUSE = Duration.ofSeconds(2);
-    private static final int LOOKS_BEFORE_LAST_ERROR = 3;
+    private static final int DIAGNOSES_BEFORE_LAST_ERROR = 3;
+
+    /** A silent component makes a diagnosis take seconds, so the confirming one overlaps it. */
+    private static final int CONCURRENT_DIAGNOSES = 2;
 
     /** Class loading counts as progress: it continues in a slow start, and stops in a stuck one. */
     private static final int CLASSES_OF_PROGRESS = 200;
@@ -37,7 +41,11 @@ final class StallWatch implements Progress, AutoCloseable {
     private final Components components;
     private final Progress shown;
     private final Set<String> passed = ConcurrentHashMap.newKeySet();
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final StopSignal signal = new StopSignal();
+    private final Semaphore diagnoses = new Semaphore(CONCURRENT_DIAGNOSES);
+    private final CauseFilter filter = new CauseFilter();
+    private int unexplained;
+    private volatile boolean stalled;
     private volatile String awaited = "etcd";
     private volatile String checkError = "";
     private volatile String causes = "";
@@ -92,30 +100,23 @@ final class StallWatch implements Progress, AutoCloseable {
     }
 
     private void watch() {
-        if (!pause()) {
+        // Most starts end within this pause, and so don't load the management classes.
+        if (!signal.pause(PAUSE)) {
             return;
         }
-        List<String> previous = List.of();
-        List<String> reported = List.of();
         ProgressTimeout timeout = newTimeout();
-        int unexplained = 0;
-        while (awaitStall()) {
-            List<Finding> found = diagnose();
-            List<String> now = found.stream().map(Finding::cause).toList();
-            unexplained = found.isEmpty() ? unexplained + 1 : 0;
-            // A cause must be seen twice, so that a passing state never fails a start.
-            if (!now.equals(reported) && (now.isEmpty() || now.equals(previous))) {
-                reported = now;
-                timeout = newTimeout();
-                report(found.stream().map(Finding::text).collect(Collectors.joining("\n\n")));
-            } else if (causes.isEmpty() && timeout.exhausted()) {
-                report(timeRanOut(timeout));
-            } else if (unexplained == LOOKS_BEFORE_LAST_ERROR
-                    && !lastError().isEmpty()
-                    && closed.getCount() > 0) {
-                shown.notice("waiting for " + awaited + lastError());
+        for (long classes = loadedClasses(); signal.pause(PAUSE); classes = loadedClasses()) {
+            // A diagnosis loads classes too, which mustn't delay the one that confirms it.
+            boolean wasStalled = stalled;
+            stalled = (loadedClasses() - classes) * Load.slowdown() < CLASSES_OF_PROGRESS;
+            if ((stalled || wasStalled) && diagnoses.tryAcquire()) {
+                Thread.ofPlatform().name("diagnosis").daemon().start(() -> consider(diagnose()));
             }
-            previous = now;
+            if (!causes.isEmpty()) {
+                timeout = newTimeout();
+            } else if (timeout.exhausted()) {
+                report(timeRanOut(timeout));
+            }
         }
     }
 
@@ -123,24 +124,15 @@ final class StallWatch implements Progress, AutoCloseable {
         return new ProgressTimeout(STALL_LIMIT, () -> passed.size() + loadedClasses());
     }
 
-    /**
-     * Returns false when the watch is closed. A start that is only slow is spared the diagnosis.
-     */
-    private boolean awaitStall() {
-        for (long classes = loadedClasses(); pause(); classes = loadedClasses()) {
-            if (loadedClasses() - classes < CLASSES_OF_PROGRESS) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private boolean pause() {
-        try {
-            return !closed.await(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
+    private synchronized void consider(List<Finding> found) {
+        List<String> names = found.stream().map(Finding::cause).toList();
+        unexplained = found.isEmpty() ? unexplained + 1 : 0;
+        if (filter.accept(names, System.nanoTime(), stalled, Load.slowdown())) {
+            report(found.stream().map(Finding::text).collect(Collectors.joining("\n\n")));
+        } else if (unexplained == DIAGNOSES_BEFORE_LAST_ERROR
+                && !lastError().isEmpty()
+                && !signal.isStopped()) {
+            shown.notice("waiting for " + awaited + lastError());
         }
     }
 
@@ -150,6 +142,8 @@ final class StallWatch implements Progress, AutoCloseable {
         } catch (RuntimeException e) {
             cannotCheck(Sentence.of(e));
             return List.of();
+        } finally {
+            diagnoses.release();
         }
     }
 
@@ -177,6 +171,6 @@ final class StallWatch implements Progress, AutoCloseable {
 
     @Override
     public void close() {
-        closed.countDown();
+        signal.stop();
     }
 }

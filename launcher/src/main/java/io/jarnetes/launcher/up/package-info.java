@@ -1,5 +1,6 @@
 /**
- * The steps of {@code up}. {@link RunningCluster} puts them together.
+ * The steps of {@code up}. {@link ClusterSetup} prepares the data directory, and {@link
+ * RunningCluster} runs the components.
  *
  * <p>Invariants: a component is started with exactly the command line that {@code --print-commands}
  * prints for it; nothing is written before ports, lock and directory have been checked.

@@ -163,6 +163,19 @@ class ComponentsTest {
     }
 
     @Test
+    void anApiServerThatEtcdRefusesIsRestartedWhateverItsFlags() {
+        UpOptions options =
+                UpOptions.usual(dir)
+                        .withComponents(
+                                new ComponentOptions(
+                                        false, Map.of("kube-apiserver", List.of("v=2")), true));
+        String error =
+                "etcd at https://127.0.0.1:2379 refuses the API server: time ran out after 600 s: etcdserver: permission denied";
+        assertThat(RestartPolicy.blamesFlags(options, "kube-apiserver", error)).isFalse();
+        assertThat(RestartPolicy.next(error, false)).isEqualTo(State.WAITING);
+    }
+
+    @Test
     void clientsStopBeforeTheirServers() {
         Components components = started(NEVER, "etcd-1", "kube-apiserver", SCHEDULER);
         assertThatThrownBy(() -> components.stop("etcd"))

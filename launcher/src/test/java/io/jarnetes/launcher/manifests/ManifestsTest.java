@@ -144,4 +144,28 @@ class ManifestsTest {
                                         .endsWith(": spec.containers[0].env, spec.hostNetwork"),
                         text -> assertThat(text).startsWith("manifests/etcd.yaml.bak: ignored"));
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "listen-metrics-urls, http://127.0.0.1:2, false",
+        "oidc-ca-file, /other.crt, false",
+        "bind-address, 0.0.0.0, false",
+        "listen-client-urls, 'https://127.0.0.1:1,https://127.0.0.1:2', false",
+        "listen-client-urls, https://0.0.0.0:1, false",
+        "etcd-servers, https://localhost:1, false",
+        "listen-client-urls, https://127.0.0.1:2, true",
+        "etcd-servers, http://127.0.0.1:1, true",
+        "etcd-cafile, /other.crt, true"
+    })
+    void onlyAnEditOfAConnectionExplainsAStalledStart(String flag, String value, boolean explains)
+            throws IOException {
+        String[] usual = {
+            "--etcd-servers=https://127.0.0.1:1",
+            "--listen-client-urls=https://127.0.0.1:1",
+            "--v=0"
+        };
+        List<String> old = start(usual).flag(flag);
+        edit(old.isEmpty() ? "--v=0" : old.getFirst(), "--" + flag + "=" + value);
+        assertThat(new ManifestReview(manifests()).mayDisconnect(start(usual))).isEqualTo(explains);
+    }
 }

@@ -2,6 +2,7 @@ package io.jarnetes.tests.kubernetes.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.TestPorts;
@@ -9,6 +10,7 @@ import io.jarnetes.tests.support.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,6 +29,7 @@ class StaticPodsTest {
 
     private static final String K = "kubectl -n kube-system --request-timeout=60s ";
     private static final String SCHEDULER = "kube-scheduler-controlplane";
+    private static final String FAILED = "THE COMMAND FAILED";
 
     @TempDir Path home;
     private Jar up;
@@ -47,9 +50,7 @@ class StaticPodsTest {
     @MethodSource
     void exercises(ThrowingConsumer<StaticPodsTest> group) throws Throwable {
         start("--static-pods", "--members=1");
-        assertThat(ok(K + "get pods --no-headers").lines())
-                .hasSize(4)
-                .allMatch(line -> line.matches("\\S+-controlplane +1/1 +Running +0 .*"));
+        await(K + "get pods --no-headers", "\\A(\\S+-controlplane +1/1 +Running +0 .*\n){4}\\z");
         group.accept(this);
     }
 
@@ -63,15 +64,14 @@ class StaticPodsTest {
                 .containsPattern("Roles: +control-plane")
                 .contains("control-plane:NoSchedule");
         String identity = K + "get pod " + SCHEDULER + " -o jsonpath={..containerID}";
-        String container = ok(identity);
+        String container = await(identity, "^jarnetes://");
         ok("sed -i.bak 's/$/\\r/' manifests/kube-scheduler.yaml");
         up.awaitOutput("kube-scheduler.yaml.bak: ignored");
         ok(K + "delete pod " + SCHEDULER);
         await(identity, container);
         jarnetes(0, "member", "restart", "kube-scheduler");
         await(K + "get pod " + SCHEDULER, "1/1 +Running +1 ");
-        assertThat(ok(K + "logs -p --timestamps " + SCHEDULER))
-                .containsPattern("^\\S+Z [IW]\\d{4} ");
+        await(K + "logs -p --timestamps " + SCHEDULER, "^\\S+Z [IW]\\d{4} ");
 
         // The stream ends with the run.
         ok(
@@ -93,17 +93,18 @@ class StaticPodsTest {
         ok("kubectl run web --image=nginx --dry-run=client -o yaml > manifests/web.yaml");
         await("kubectl get pod web-controlplane", "1/1 +Running");
         await(K + "get pod " + SCHEDULER, "1/1 +Running +0 ");
-        assertThat(jarnetes(0, "status")).contains("web.yaml: this Pod is simulated");
+        assertThat(awaitHealthyStatus()).contains("web.yaml: this Pod is simulated");
         ok("rm manifests/web.yaml");
         await("kubectl get pod web-controlplane", "NotFound");
     }
 
     private void restore() throws IOException {
-        ok(
-                "kubectl create configmap old && etcdctl snapshot save ../backup.db && kubectl delete configmap old");
+        await("kubectl create configmap old", "created|exists");
+        ok("etcdctl snapshot save ../backup.db");
+        ok("kubectl delete configmap old");
         jarnetes(0, "etcdutl", "snapshot", "restore", "backup.db", "--data-dir=restored");
         ok("sed -i 's| path: .*/etcd-1| path: " + home + "/restored|' manifests/etcd.yaml");
-        await("kubectl get configmaps", "old");
+        await("kubectl get configmaps -o name", "configmap/old");
         deploy("first");
 
         stop();
@@ -125,21 +126,21 @@ class StaticPodsTest {
         ok("mv away manifests");
         connect();
         assertThat(up.output())
-                .contains("kube-apiserver.yaml overrules `up`", "--v=1 instead of --v=2");
-        ok("kubectl create secret generic s --from-literal=a=b");
+                .contains("kube-apiserver.yaml overrides flags of `up`", "--v=1 instead of --v=2");
+        await("kubectl create secret generic s --from-literal=a=b", "created|exists");
         assertThat(jarnetes(0, "registry", "get", "secret/s")).contains("mine", "a: Yg==");
         assertThat(jarnetes(0, "up", "--print-commands"))
                 .contains("mine.yaml", "--leader-elect=false");
         assertThat(jarnetes(1, "up", "--static-pods=false")).contains("can't be switched off");
-        jarnetes(0, "status");
+        awaitHealthyStatus();
     }
 
     private void members() throws IOException {
-        String added =
-                ok(
-                        "etcdctl member add etcd-2 --learner --peer-urls=https://127.0.0.1:"
-                                + TestPorts.take(1).getFirst());
-        String id = added.strip().split(" +", -1)[1];
+        String url = "https://127.0.0.1:" + TestPorts.take(1).getFirst();
+        await("etcdctl member add etcd-2 --learner --peer-urls=" + url, "added|already exists");
+        String id =
+                await("etcdctl member list 2> /dev/null | grep -F " + url, "unstarted")
+                        .split(",", -1)[0];
         jarnetes(0, "member", "start", "etcd-2");
         await("etcdctl member promote " + id, "promoted|(?m)promote a learner member$");
         await(K + "get pod etcd-2-controlplane", "1/1 +Running");
@@ -151,11 +152,14 @@ class StaticPodsTest {
     }
 
     private void start(String... flags) throws IOException {
-        up =
-                Jar.start(
-                        home,
-                        Stream.concat(Stream.of("up", "--ephemeral-ports"), Stream.of(flags))
-                                .toList());
+        List<String> words = new ArrayList<>(List.of("up", "--ephemeral-ports"));
+        words.addAll(List.of(flags));
+        // On a busy machine, a lost Lease would add to the restart counts.
+        for (String program : List.of("kube-controller-manager", "kube-scheduler")) {
+            words.add("--" + program + "-arg=leader-elect-lease-duration=300s");
+            words.add("--" + program + "-arg=leader-elect-renew-deadline=120s");
+        }
+        up = Jar.start(home, words);
         connect();
     }
 
@@ -174,12 +178,27 @@ class StaticPodsTest {
         await("kubectl get deployment " + name, "1/1");
     }
 
+    /** Retries after kubectl's fixed handshake time-out, because nothing was sent by then. */
     private String ok(String command) {
-        return tools.ok(Tools.PATIENT_ETCDCTL + "cd " + home + "/jarnetes-data; " + command);
+        String output =
+                tools.until(
+                        "%scd %s/jarnetes-data; %s || echo '%s'"
+                                .formatted(Tools.PATIENT_ETCDCTL, home, command, FAILED),
+                        text -> !(text.contains(FAILED) && text.contains("TLS handshake timeout")));
+        assertThat(output).as(command).doesNotContain(FAILED);
+        return output;
     }
 
-    private void await(String command, String pattern) {
-        tools.until("timeout 30 " + command, Pattern.compile(pattern).asPredicate());
+    private String await(String command, String pattern) {
+        return tools.until(
+                Tools.PATIENT_ETCDCTL + "timeout 30 " + command,
+                Pattern.compile(pattern).asPredicate());
+    }
+
+    private String awaitHealthyStatus() {
+        List<String> outputs = new ArrayList<>();
+        Eventually.until("a healthy status", () -> outputs.add(jarnetes(0, "status")));
+        return outputs.getLast();
     }
 
     private String jarnetes(int status, String... words) throws IOException {

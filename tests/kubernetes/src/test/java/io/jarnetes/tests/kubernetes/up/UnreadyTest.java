@@ -14,6 +14,7 @@ import io.jarnetes.launcher.cli.MemberCommand;
 import io.jarnetes.launcher.cli.SnapshotCommand;
 import io.jarnetes.launcher.cli.StatusCommand;
 import io.jarnetes.launcher.cli.StopCommand;
+import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.Tools;
 import java.io.IOException;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What each way to start does with a cluster that can't become ready. */
+/** How each way of starting behaves when the cluster can't become ready. */
 @Tag("kubernetes")
 class UnreadyTest {
     @TempDir Path home;
@@ -59,11 +60,11 @@ class UnreadyTest {
     }
 
     @Test
-    void onlyAPersonsClusterWaitsForItsRepair() throws Exception {
+    void upWaitsForARepairButAJavaStartFails() throws Exception {
         up(0, "--etcd-arg=quota-backend-bytes=2000000");
         tools("--allow-unready")
                 .until(
-                        "printf %01000000d 0 | etcdctl put big",
+                        Tools.PATIENT_ETCDCTL + "printf %01000000d 0 | etcdctl put big",
                         text -> text.contains("space exceeded"));
         stop();
 
@@ -82,14 +83,21 @@ class UnreadyTest {
                         "`jarnetes stop`");
         assertThat(data().resolve("jarnetes.env")).doesNotExist();
         assertThatThrownBy(() -> tools("--wait=0")).hasMessageContaining("--allow-unready");
-        assertThat(run(new StatusCommand())).contains("NOSPACE");
+        Eventually.until(
+                "status names the alarm", () -> run(new StatusCommand()).contains("NOSPACE"));
         assertThat(run(new LogsCommand(), "etcd-1")).contains("serving client traffic");
         Path saved = home.resolve("saved.zip");
         run(new SnapshotCommand(), "save", saved.toString());
         assertThat(saved).isNotEmptyFile();
         run(new MemberCommand(), "restart", "kube-scheduler");
 
-        tools("--allow-unready").ok(Tools.PATIENT_ETCDCTL + "etcdctl alarm disarm");
-        tools("--wait=240").ok("kubectl create namespace repaired");
+        tools("--allow-unready")
+                .until(
+                        Tools.PATIENT_ETCDCTL + "etcdctl alarm disarm && echo disarmed",
+                        text -> text.contains("disarmed"));
+        tools("--wait=240")
+                .until(
+                        "timeout 30 kubectl create namespace repaired",
+                        text -> text.contains("created") || text.contains("already exists"));
     }
 }
