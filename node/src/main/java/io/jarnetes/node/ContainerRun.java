@@ -17,7 +17,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** One run of a program that really runs. What is written to it is its container's log. */
+/**
+ * One run of a real program in a static Pod. Bytes written to this stream become the container's
+ * log.
+ */
 public final class ContainerRun extends OutputStream {
 
     /** The log is in memory, so older lines are dropped. */
@@ -34,7 +37,7 @@ public final class ContainerRun extends OutputStream {
     private final Clock clock;
     private final Instant started;
     private final String id = "jarnetes://" + UUID.randomUUID();
-    private final ByteArrayOutputStream begun = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream partialLine = new ByteArrayOutputStream();
     private final Deque<SimulatedLog.Line> lines = new ArrayDeque<>();
     private long dropped;
     private int characters;
@@ -51,11 +54,11 @@ public final class ContainerRun extends OutputStream {
     @Override
     public synchronized void write(int value) {
         if (value != '\n') {
-            begun.write(value);
+            partialLine.write(value);
         }
-        if (value == '\n' || begun.size() == LONGEST_LINE_BYTES) {
-            String text = begun.toString(StandardCharsets.UTF_8);
-            begun.reset();
+        if (value == '\n' || partialLine.size() == LONGEST_LINE_BYTES) {
+            String text = partialLine.toString(StandardCharsets.UTF_8);
+            partialLine.reset();
             lines.add(new SimulatedLog.Line(clock.instant(), text));
             for (characters += text.length() + 1; characters > KEPT_CHARACTERS; dropped++) {
                 characters -= lines.removeFirst().text().length() + 1;
@@ -90,10 +93,10 @@ public final class ContainerRun extends OutputStream {
     }
 
     /**
-     * @param asked whether it was asked to stop
+     * @param asked whether the program was asked to stop
      */
     public synchronized void exit(int code, boolean asked) {
-        if (begun.size() > 0) {
+        if (partialLine.size() > 0) {
             write('\n');
         }
         ObjectNode state = Json.of("exitCode", code, "reason", code == 0 ? "Completed" : "Error");
@@ -130,7 +133,9 @@ public final class ContainerRun extends OutputStream {
                 : Json.of("terminated", ended);
     }
 
-    /** With {@code follow}, this goes on until the run ends or the client is gone. */
+    /**
+     * Sends the log. With {@code follow}, it continues until the run ends or the client is gone.
+     */
     void send(LogOptions options, ResponseWriter response) {
         response.onClose(this::wake);
         response.start(200, List.of(Map.entry("Content-Type", "text/plain")));

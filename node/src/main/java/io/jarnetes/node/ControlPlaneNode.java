@@ -25,7 +25,7 @@ public final class ControlPlaneNode implements Program {
 
     private static final String ROLE = "node-role.kubernetes.io/control-plane";
 
-    /** Gives addresses that no node of {@link NodeProgram} has. */
+    /** A node index whose addresses don't collide with those of {@link NodeProgram}'s nodes. */
     private static final int INDEX = 250;
 
     /** Owns the static Pods, which run whether or not the node does. */
@@ -34,7 +34,8 @@ public final class ControlPlaneNode implements Program {
         List<StaticPod> pods();
 
         /**
-         * Called after each round in which these Pods' mirrors were found ready, or were refused.
+         * Called after each sync, with the Pods whose mirrors are Ready or were rejected by the API
+         * server.
          */
         void settled(List<StaticPod> pods);
 

@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Keeps one mirror Pod for each static Pod. As with a kubelet, nothing that is done to a mirror
- * reaches the program. For one thread at a time.
+ * reaches the program. Not thread-safe.
  */
 final class MirrorPods {
 
@@ -47,14 +47,20 @@ final class MirrorPods {
         this.address = address;
     }
 
-    /** How an event names any Pod. kubectl finds those of a mirror by its static Pod's hash. */
+    /**
+     * The reference to a Pod in an event. kubectl looks up a mirror Pod's events by its config hash
+     * instead of its UID.
+     */
     static ObjectNode reference(KubeObject pod, String fieldPath) {
         ObjectNode reference = EventRecorder.reference(pod, fieldPath);
         Trees.putUnlessEmpty(reference, "uid", pod.annotation(Pod.MIRROR));
         return reference;
     }
 
-    /** False for the mirrors of real programs, and for outdated ones. For any thread. */
+    /**
+     * Whether the node should simulate this Pod: false for outdated mirrors and for mirrors of real
+     * programs. Thread-safe.
+     */
     boolean isSimulated(Pod pod) {
         return !Pod.isMirror(pod.tree())
                 || source.pods().stream()
@@ -82,7 +88,7 @@ final class MirrorPods {
         }
     }
 
-    /** Takes the next step; returns whether there is nothing more to wait for. */
+    /** Creates or updates the mirror Pod; returns whether it is Ready or was rejected. */
     private boolean settle(StaticPod wanted, Instant now) {
         Pod pod =
                 pods.get(wanted.mirror().key())

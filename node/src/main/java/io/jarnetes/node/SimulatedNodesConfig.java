@@ -49,7 +49,7 @@ public record SimulatedNodesConfig(
      * @param name such as {@code node-0}
      * @param index determines its addresses: pods get 10.200.index.x, the node itself 192.168.49.x
      * @param kubeconfig the apiserver, and credentials of {@code system:node:<name>}
-     * @param controlPlane null unless it has static Pods
+     * @param controlPlane null unless the node has static Pods
      */
     public record SimulatedNode(
             String name,

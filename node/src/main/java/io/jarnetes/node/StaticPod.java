@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The Pod of one version of a manifest. If its owner reports runs, they are the states and logs of
- * its only container. Otherwise it is simulated like any other Pod.
+ * The Pod of one version of a manifest. Once {@link #start} is called, its container's state and
+ * log come from a real program. Otherwise the Pod is simulated like any other Pod.
  */
 public final class StaticPod {
 

@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What makes one certificate unusable. The methods {@code require...} throw a {@link PkiException}
- * that calls it {@code name}.
+ * Checks for a single certificate. The methods {@code require...} throw a {@link PkiException}
+ * whose message refers to the certificate as {@code name}.
  *
- * @param thorough whether signatures are computed even where key identifiers agree. In a new JVM
+ * @param thorough whether signatures are verified even where key identifiers agree. In a new JVM
  *     that takes longer than all other checks together, and it finds only corrupted bytes
  */
 record CertificateRules(Instant now, boolean thorough) {
@@ -76,13 +76,13 @@ record CertificateRules(Instant now, boolean thorough) {
     /**
      * @param chain a certificate, and any intermediate CAs
      */
-    boolean leadsTo(List<X509Certificate> chain, List<X509Certificate> authorities) {
+    boolean chainsTo(List<X509Certificate> chain, List<X509Certificate> authorities) {
         X509Certificate first = chain.getFirst();
         List<X509Certificate> rest = chain.subList(1, chain.size());
         return authorities.contains(first)
                 || authorities.stream().anyMatch(authority -> issued(authority, first))
                 || (rest.stream().anyMatch(next -> issued(next, first))
-                        && leadsTo(rest, authorities));
+                        && chainsTo(rest, authorities));
     }
 
     private boolean issued(X509Certificate issuer, X509Certificate certificate) {
@@ -124,7 +124,8 @@ record CertificateRules(Instant now, boolean thorough) {
     }
 
     /**
-     * An administrator's certificate serves every user except a node, which is named by its own.
+     * An administrator's certificate is accepted for any user except a node, whose name comes from
+     * its certificate.
      */
     static void requireUser(X509Certificate certificate, String name, Profile user) {
         boolean named = hasSubject(certificate, "CN=" + user.commonName());

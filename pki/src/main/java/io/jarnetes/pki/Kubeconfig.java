@@ -53,7 +53,7 @@ final class Kubeconfig {
               user:
             """;
 
-    /** Reads a file that nobody has edited, which spares a start the loading of a YAML parser. */
+    /** Matches an unedited file, so that a normal start doesn't have to load a YAML parser. */
     private static final Pattern UNEDITED =
             Pattern.compile(
                     Pattern.quote(
@@ -106,12 +106,12 @@ final class Kubeconfig {
         return edited;
     }
 
-    /** The name of our cluster. One that was renamed is recognized by its CA. */
+    /** The name of our cluster. A renamed entry is recognized by its CA. */
     String ourCluster(String authority) {
         return ours(entries.clusters(), CLUSTER, AUTHORITY, authority);
     }
 
-    /** The name of our user. One that was renamed is recognized by its certificate. */
+    /** The name of our user. A renamed entry is recognized by its certificate. */
     String ourUser(String usual, String certificate) {
         return ours(entries.users(), usual, CERTIFICATE, certificate);
     }
@@ -163,7 +163,8 @@ final class Kubeconfig {
     }
 
     /**
-     * Creates the file, or updates our entries in it. One that isn't a kubeconfig is kept aside.
+     * Creates the file, or updates our entries in it. A file that isn't a kubeconfig is backed up
+     * and replaced.
      *
      * @param select whether our entries must be the current context, as a component needs it
      */
@@ -177,11 +178,11 @@ final class Kubeconfig {
             old.get().update(content, select);
             return;
         }
-        PemFiles.keepAside(file);
+        PemFiles.backUp(file);
         PemFiles.write(file, text(content, CONTEXT), true);
     }
 
-    /** A new file, with a context of this name. */
+    /** The text of a new kubeconfig, with a context of this name. */
     static String text(Content content, String context) {
         StringBuilder text =
                 new StringBuilder(
@@ -240,7 +241,7 @@ final class Kubeconfig {
                         && fields.stream().allMatch(field -> text.contains(lineOf(field)));
         String changed = simple ? replaceLines(fields) : edit(fields, context);
         if (!PemFiles.text(file).equals(text)) {
-            // kubectl has written meanwhile: the administrator's key is replaced in the background.
+            // Another program, such as kubectl, has changed the file since we read it.
             new Kubeconfig(file).set(fields, context);
         } else if (!changed.equals(text)) {
             PemFiles.write(PemFiles.target(file), changed, true);
@@ -273,7 +274,7 @@ final class Kubeconfig {
             yaml.useContext(context);
         }
         if (yaml.isRestructured()) {
-            PemFiles.keepAside(file);
+            PemFiles.backUp(file);
         }
         return yaml.text();
     }

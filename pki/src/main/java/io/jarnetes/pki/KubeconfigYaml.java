@@ -57,7 +57,7 @@ final class KubeconfigYaml {
             Iterator<Node> documents = new Yaml().composeAll(spaced).iterator();
             return documents.hasNext() ? documents.next() : null;
         } catch (YAMLException | NumberFormatException e) {
-            // The parser's message quotes the file, which has keys.
+            // Drop the parser's message, because it could quote a private key.
             throw new PkiException(file + " isn't valid YAML");
         }
     }
@@ -162,7 +162,7 @@ final class KubeconfigYaml {
         }
     }
 
-    /** In quotes if the file is JSON, so that it stays JSON. */
+    /** Quotes the value if the file is JSON, so that the file stays valid JSON. */
     private Node scalar(String value) {
         boolean json = root.getFlowStyle() == FlowStyle.FLOW;
         return new ScalarNode(

@@ -37,7 +37,7 @@ public record Kubeconfigs(PkiDirectory pki) {
     /**
      * Changes only the server of our cluster in a user's kubeconfig.
      *
-     * @return the {@link #server} that it had; if it had none, nothing changes
+     * @return the previous server; if there was none, nothing changes
      */
     public Optional<String> pointAt(Profile user, String server) {
         Optional<String> old =
@@ -57,7 +57,7 @@ public record Kubeconfigs(PkiDirectory pki) {
                 .orElse(false);
     }
 
-    /** Puts the administrator's present credentials into the kubeconfig for other machines. */
+    /** Puts the administrator's current credentials into the kubeconfig for other machines. */
     void refreshRemote() {
         server(PkiDirectory.REMOTE)
                 .ifPresent(server ->

@@ -154,7 +154,7 @@ final class PemFiles {
     }
 
     /** Copies a file, if it exists, to {@code replaced/NAME.N} in its folder, with mode 0600. */
-    static void keepAside(Path file) {
+    static void backUp(Path file) {
         if (!Files.exists(file)) {
             return;
         }
@@ -173,7 +173,7 @@ final class PemFiles {
                 }
             }
         } catch (IOException e) {
-            throw new PkiException(file + " can't be kept aside: " + reason(e), e);
+            throw new PkiException(file + " can't be backed up: " + reason(e), e);
         }
     }
 

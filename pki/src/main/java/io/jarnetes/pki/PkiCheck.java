@@ -31,7 +31,7 @@ public final class PkiCheck {
 
     /**
      * @param server the API server's URL
-     * @param thorough whether to compute every signature, which is slow, and finds corrupted bytes
+     * @param thorough whether to verify every signature, which is slow, and finds corrupted bytes
      */
     public PkiCheck(PkiDirectory pki, String server, boolean thorough) {
         this.pki = pki;
@@ -40,7 +40,10 @@ public final class PkiCheck {
         this.rules = new CertificateRules(pki.clock().instant(), thorough);
     }
 
-    /** At most one for each profile. A CA's fault stands for all that the CA has signed. */
+    /**
+     * Returns at most one fault for each profile. If a CA is faulty, its certificates aren't
+     * checked.
+     */
     public List<Fault> faults(List<Profile> profiles) {
         List<Fault> faults = new ArrayList<>();
         Profiles.byAuthority(profiles)
@@ -129,7 +132,7 @@ public final class PkiCheck {
             List<X509Certificate> trusted) {
         X509Certificate first = chain.getFirst();
         rules.requireCurrent(first, name);
-        if (!rules.leadsTo(chain, trusted)) {
+        if (!rules.chainsTo(chain, trusted)) {
             throw new PkiException(
                     name
                             + " isn't signed by the CA "
@@ -157,7 +160,8 @@ public final class PkiCheck {
     }
 
     /**
-     * A component uses the current context. In the administrator's file, that is the user's choice.
+     * Checks a component's current context. In the administrator's file it checks our own entries
+     * instead, because the user may have switched contexts.
      */
     private void requireKubeconfig(Profile profile, List<X509Certificate> trusted) {
         Path file = pki.kubeconfig(profile.name());
@@ -205,7 +209,7 @@ public final class PkiCheck {
             List<X509Certificate> trusted,
             boolean admin) {
         String url = cluster.getOrDefault(Kubeconfig.SERVER, "");
-        if (!url.equals(server.toString()) && !isOtherName(url, admin)) {
+        if (!url.equals(server.toString()) && !isAliasOfServer(url, admin)) {
             throw new PkiException(
                     "%s names the server \"%s\", but the API server is at %s"
                             .formatted(file, url.replaceFirst("//.*@", "//"), server));
@@ -231,7 +235,7 @@ public final class PkiCheck {
     }
 
     /** The administrator may be on another machine, and use any name that the API server has. */
-    private boolean isOtherName(String url, boolean admin) {
+    private boolean isAliasOfServer(String url, boolean admin) {
         List<String> names = new ArrayList<>(List.of("localhost", host));
         if (admin) {
             PkiException.attempt(() ->

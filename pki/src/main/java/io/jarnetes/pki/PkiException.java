@@ -16,7 +16,7 @@ public final class PkiException extends RuntimeException {
         super(message, cause);
     }
 
-    /** Empty if the file that it reads is missing or damaged. */
+    /** Returns the result of reading a file; empty if the file is missing or damaged. */
     static <T> Optional<T> attempt(Supplier<T> reading) {
         try {
             return Optional.of(reading.get());
@@ -25,7 +25,7 @@ public final class PkiException extends RuntimeException {
         }
     }
 
-    /** Empty if the check passes. */
+    /** Runs a check and returns its error message; empty if it passes. */
     static Optional<String> messageOf(Runnable check) {
         try {
             check.run();

@@ -26,7 +26,7 @@ record PkiRenewal(PkiDirectory pki) {
                                 || (PkiDirectory.isAdministrator(profile)
                                         && !pki.suitsEveryClient(profile));
                 if (replace) {
-                    PemFiles.keepAside(pki.key(profile.name()));
+                    PemFiles.backUp(pki.key(profile.name()));
                 }
                 renew(
                         authority,

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Replaces what {@link PkiCheck} finds. A key stays in use wherever it can, so that what it has
- * signed stays valid. Every file is {@linkplain PemFiles#keepAside kept aside} before it changes.
+ * Repairs the faults that {@link PkiCheck} finds. Keys are reused where possible, so that what they
+ * have signed stays valid. Every file is {@linkplain PemFiles#backUp backed up} before it changes.
  */
 public final class PkiRepair {
 
@@ -43,8 +43,9 @@ public final class PkiRepair {
     }
 
     /**
-     * Creates the kubeconfigs that are missing, and the pairs of which both files are. Half a pair
-     * stays, because its owner may still have the other half.
+     * Creates missing kubeconfigs, and certificates that are missing together with their keys. If
+     * only one of the two files is missing, nothing changes, because the user may still have a
+     * copy.
      */
     public void createMissing(List<Profile> profiles) {
         Profiles.byAuthority(profiles)
@@ -66,7 +67,7 @@ public final class PkiRepair {
                         if (noPair
                                 && noKubeconfig
                                 && profile.organizations().contains("system:nodes")) {
-                            // A start with more nodes than before is no repair.
+                            // This is a new node, so don't report a repair.
                             pki.issue(options, List.of(profile));
                         } else if (noPair || check.pair(profile, trusted(profile)).isEmpty()) {
                             repair(profile);
@@ -82,7 +83,7 @@ public final class PkiRepair {
     private void allowReading(String name) {
         for (Path file : List.of(pki.certificate(name), pki.key(name), pki.kubeconfig(name))) {
             if (Files.exists(file) && !Files.isReadable(file) && file.toFile().setReadable(true)) {
-                report.accept(file + " couldn't be read: gave its owner the permission");
+                report.accept(file + " couldn't be read: made it readable for its owner");
             }
         }
     }
@@ -130,7 +131,7 @@ public final class PkiRepair {
         check.kubeconfig(profile, trusted(profile))
                 .ifPresent(fault -> {
                     writeKubeconfig(profile);
-                    report.accept(fault + ": wrote its cluster and user again");
+                    report.accept(fault + ": rewrote its cluster and user entries");
                 });
     }
 
@@ -141,7 +142,7 @@ public final class PkiRepair {
                         : "");
     }
 
-    /** Returns whether the key could stay. */
+    /** Issues a new certificate, and returns whether the old key was reused. */
     private boolean sign(Profile profile) {
         Optional<X509Certificate> old = certificate(profile.name());
         Optional<X509Certificate> own =
@@ -170,18 +171,18 @@ public final class PkiRepair {
     }
 
     private void write(String name, KeyPair keys, boolean sameKey, X509Certificate certificate) {
-        PemFiles.keepAside(pki.certificate(name));
+        PemFiles.backUp(pki.certificate(name));
         if (sameKey) {
             PemFiles.write(pki.certificate(name), PemFiles.pem(certificate), false);
         } else {
-            PemFiles.keepAside(pki.key(name));
+            PemFiles.backUp(pki.key(name));
             PemFiles.writePair(pki.key(name), keys, pki.certificate(name), certificate);
         }
     }
 
     private void writeKubeconfig(Profile profile) {
         Path file = pki.kubeconfig(profile.name());
-        PemFiles.keepAside(file);
+        PemFiles.backUp(file);
         boolean admin = PkiDirectory.isAdministrator(profile);
         Kubeconfig.write(
                 file, pki.kubeconfigs().content(profile, options.componentServer()), !admin);

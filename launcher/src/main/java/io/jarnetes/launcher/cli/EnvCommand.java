@@ -60,7 +60,7 @@ public final class EnvCommand extends OwnCommand {
             flags.bool(
                     "allow-unready",
                     false,
-                    "Also print them for a control plane that runs but isn't ready, to repair it.");
+                    "Print the variables even if the control plane isn't ready, so that you can repair it.");
 
     public EnvCommand() {
         super("env", USAGE);

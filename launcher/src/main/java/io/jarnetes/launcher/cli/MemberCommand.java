@@ -23,7 +23,7 @@ public final class MemberCommand extends OwnCommand {
             component (kube-scheduler), a simulated node (node-1), or all of those (node).
 
               stop, start      ends it in order; starts it, without waiting until it is ready
-              restart          stops and starts it; without a NAME everything, which also mends
+              restart          stops and starts it; with no NAME, restarts all and undoes faults
               mend             undoes all faults, and starts all that is stopped
 
             Only for members of etcd:

@@ -224,7 +224,7 @@ public final class PkiCommand extends OwnCommand {
                 .run(deleteUnreadable.get());
     }
 
-    /** etcd takes a certificate's common name for the user, so this needs no password. */
+    /** etcd uses a certificate's common name as the user name, so root needs no password. */
     private void etcdRoot(Invocation invocation) throws IOException {
         PkiDirectory pki = pki(OwnFlags.directory(dataDir).resolve("pki"));
         if (!Files.exists(pki.key("etcd/ca"))) {
@@ -232,7 +232,7 @@ public final class PkiCommand extends OwnCommand {
                     pki.key("etcd/ca") + " is missing; --data-dir must name the directory of `up`");
         }
         Profile root = Profiles.etcdRoot();
-        // An earlier one may have expired, or be from another CA.
+        // An existing certificate may have expired, or be from another CA.
         Files.deleteIfExists(pki.certificate(root.name()));
         Files.deleteIfExists(pki.key(root.name()));
         pki.issue(options(), List.of(root));

@@ -39,7 +39,7 @@ public record ClusterPki(UpOptions options, CommandLines lines) {
         return lines.simulatedNodes();
     }
 
-    /** Its hosts are those that the servers' certificates need, besides the usual ones. */
+    /** The options for new certificates, including the servers' extra host names. */
     public PkiOptions pkiOptions() {
         WorkerOptions workers = options.workers();
         List<String> advertised =
@@ -98,7 +98,7 @@ public record ClusterPki(UpOptions options, CommandLines lines) {
             report.accept(
                     "on any other worker, copy these files again, delete the kubelet's kubeconfig and /var/lib/kubelet/pki, and restart the kubelet and kube-proxy");
             report.accept(
-                    "once the workers are Ready, restart the Pods that call the API server, starting with `kubectl -n kube-system rollout restart deployment`");
+                    "once the workers are Ready, restart the Pods that call the API server, starting with `kubectl -n kube-system rollout restart daemonset,deployment`");
         }
     }
 }

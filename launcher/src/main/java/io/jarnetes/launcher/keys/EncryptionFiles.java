@@ -25,8 +25,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The encryption configuration of a data directory, and copies of those that it had before. The
- * copies stay for good: older snapshots need them, and so does a key rotation that went wrong.
+ * The encryption configuration of a data directory, and copies of its earlier versions. The copies
+ * are never deleted: older snapshots need them, and so does a key rotation that went wrong.
  */
 public final class EncryptionFiles {
 
@@ -61,7 +61,7 @@ public final class EncryptionFiles {
         return inUse;
     }
 
-    /** The newest first. */
+    /** The copies of earlier configurations, newest first. */
     public List<Path> copies() {
         return list(name -> name.startsWith(FORMER) && name.endsWith(".yaml"));
     }
@@ -76,13 +76,15 @@ public final class EncryptionFiles {
         }
     }
 
-    /** Where the present content of the usual file is kept. */
+    /** The path for a copy of the default file, named after a hash of its content. */
     public Path copyOfUsual() throws IOException {
         byte[] digest = Digests.sha256().digest(Files.readAllBytes(usual()));
         return pki.resolve(FORMER + HexFormat.of().formatHex(digest, 0, 6) + ".yaml");
     }
 
-    /** Makes the usual file the newest copy. A file that a flag names is the user's to keep. */
+    /**
+     * Copies the default file if it has changed. A file that the user's flag names isn't copied.
+     */
     public void keepUsual() throws IOException {
         if (Files.exists(usual()) && !isNewestCopy(usual())) {
             PrivateFile.write(copyOfUsual(), Files.readAllBytes(usual()));
@@ -97,14 +99,17 @@ public final class EncryptionFiles {
     }
 
     /**
-     * Whether the API server's readiness says all that there is to say: it was started with the
-     * present file, and it checks the Secrets itself.
+     * Whether the API server would report any unreadable value, so that etcd needn't be scanned. It
+     * does if it was started with the current file, and only Secrets are encrypted.
      */
     public boolean isCheckedByApiServer() {
         return isNewestCopy(inUse) && FOR_SECRETS.matcher(text(inUse)).find() && onlySecrets();
     }
 
-    /** Whether no known configuration encrypts anything else. False for unusual layouts. */
+    /**
+     * Whether all known configurations encrypt only Secrets. False if the YAML has an unusual
+     * layout.
+     */
     public boolean onlySecrets() {
         return known().noneMatch(
                         text -> FOR_SECRETS.matcher(text).replaceAll("").contains("providers"));
@@ -154,7 +159,9 @@ public final class EncryptionFiles {
         }
     }
 
-    /** Replaces a missing or invalid usual file with the last valid one, or else with a new key. */
+    /**
+     * Replaces a missing or invalid default file with the last valid one, or else with a new key.
+     */
     public void repairUsual(PkiDirectory directory, Consumer<String> report) {
         Optional<String> fault = fault(usual());
         if (fault.isEmpty()) {
@@ -173,7 +180,7 @@ public final class EncryptionFiles {
             }
             if (valid.isPresent()) {
                 PrivateFile.write(usual(), Files.readAllBytes(valid.get()));
-                report.accept(fault.get() + ": put back the last valid one");
+                report.accept(fault.get() + ": restored the last valid copy");
             } else {
                 directory.encryption();
                 report.accept(

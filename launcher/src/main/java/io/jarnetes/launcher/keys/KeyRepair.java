@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** The work of {@code pki repair}: first the files, then the encrypted objects in etcd. */
+/**
+ * Implements {@code pki repair}: it repairs first the files, then the encrypted objects in etcd.
+ */
 public final class KeyRepair {
 
     private final Path dir;
@@ -95,17 +97,16 @@ public final class KeyRepair {
         if (items.isEmpty()) {
             return;
         }
-        // From now on the objects depend on these keys.
+        // Back up the keys before any object depends on them.
         files.keepUsual();
         for (UnreadableValues.Item item : items) {
             values.resolve(item);
         }
         report(
-                "stored "
+                "rewrote "
                         + UnreadableValues.describe(items)
-                        + " again, as "
-                        + files.inUse()
-                        + " demands");
+                        + " with the configuration "
+                        + files.inUse());
     }
 
     private void delete(UnreadableValues values, List<UnreadableValues.Item> lost)

@@ -43,7 +43,8 @@ public final class UnreadableValues implements AutoCloseable {
     private final List<ApiProbe> members = new ArrayList<>();
 
     /**
-     * @param rewritten the value for the present configuration; null if no known key decrypts it
+     * @param rewritten the value encoded for the current configuration; null if no known key
+     *     decrypts it
      */
     public record Item(String key, byte[] stored, String revision, byte @Nullable [] rewritten) {
 
@@ -84,7 +85,7 @@ public final class UnreadableValues implements AutoCloseable {
 
     public List<Item> find() throws IOException {
         String prefix = files.onlySecrets() ? secrets : root;
-        // The character after the slash is the zero.
+        // The range ends at '0', which follows '/' in ASCII.
         String end = base64(prefix.substring(0, prefix.length() - 1) + "0");
         List<Item> found = new ArrayList<>();
         String from = prefix;
@@ -96,14 +97,14 @@ public final class UnreadableValues implements AutoCloseable {
                             Map.of("key", base64(from), "range_end", end, "limit", PAGE_VALUES));
             for (JsonNode pair : page.path("kvs")) {
                 String key = new String(bytes(pair, "key"), StandardCharsets.ISO_8859_1);
-                transformer(key).flatMap(by -> judge(key, pair, by)).ifPresent(found::add);
+                transformer(key).flatMap(by -> ifUnreadable(key, pair, by)).ifPresent(found::add);
                 from = key + "\0";
             }
         } while (page.path("more").asBoolean(false));
         return found;
     }
 
-    /** Empty for a key that belongs to no resource. */
+    /** The transformer for an etcd key; empty if the key belongs to no resource. */
     private Optional<Transformer> transformer(String key) {
         if (key.startsWith(secrets)) {
             return Optional.of(encryption.transformer("", "secrets"));
@@ -119,7 +120,7 @@ public final class UnreadableValues implements AutoCloseable {
                 : Optional.empty();
     }
 
-    private Optional<Item> judge(String rawKey, JsonNode pair, Transformer present) {
+    private Optional<Item> ifUnreadable(String rawKey, JsonNode pair, Transformer present) {
         String key = new String(bytes(pair, "key"), StandardCharsets.UTF_8);
         byte[] stored = bytes(pair, "value");
         StoredValues.Encoding encoding = StoredValues.encoding(stored);
@@ -127,7 +128,7 @@ public final class UnreadableValues implements AutoCloseable {
                 || (!encoding.encrypted() && !isObject(key, stored))) {
             return Optional.empty();
         }
-        // Every key is tried under the stored name, because it may have been renamed.
+        // The encryption key may have been renamed, so try every known key under the stored name.
         Optional<byte[]> plain =
                 !encoding.encrypted()
                         ? Optional.of(stored)
@@ -205,7 +206,7 @@ public final class UnreadableValues implements AutoCloseable {
         return Base64.getEncoder().encodeToString(key.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** Names the first one, and counts the others. */
+    /** Names the first item, and counts the others. */
     public static String describe(List<Item> items) {
         return items.getFirst().key()
                 + (items.size() > 1 ? " and " + (items.size() - 1) + " more" : "");

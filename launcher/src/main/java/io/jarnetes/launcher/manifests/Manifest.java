@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * One file with a Pod.
+ * The manifest file of one static Pod.
  *
  * @param pod must not be changed; empty if there is an error
  * @param error why the file isn't a Pod; empty if it is one
@@ -42,7 +42,7 @@ public record Manifest(Path file, String text, ObjectNode pod, String error) {
     static Manifest parse(Path file, String text) {
         try {
             Yaml.Document document = Yaml.read(text.getBytes(StandardCharsets.UTF_8));
-            // Of two lists of volumes, say, only the second would count.
+            // Reject duplicate keys: a second `volumes` would silently replace the first.
             require(document.strictError() == null, String.valueOf(document.strictError()));
             check(document.tree());
             return new Manifest(file, text, (ObjectNode) document.tree(), "");
@@ -55,7 +55,9 @@ public record Manifest(Path file, String text, ObjectNode pod, String error) {
         }
     }
 
-    /** Checks what we read. The API server checks the rest when it gets the mirror Pod. */
+    /**
+     * Checks the fields that we use. The API server checks the rest when it gets the mirror Pod.
+     */
     private static void check(JsonNode pod) throws IOException {
         require(
                 Trees.text(pod, "apiVersion").equals("v1") && Trees.text(pod, "kind").equals("Pod"),
@@ -110,7 +112,10 @@ public record Manifest(Path file, String text, ObjectNode pod, String error) {
         return fileName().replaceFirst("\\.[^.]*$", "");
     }
 
-    /** Its component, or else NAMESPACE/NAME. An invalid file is known only by its own name. */
+    /**
+     * The component's name, or NAMESPACE/NAME for any other Pod. An invalid manifest is identified
+     * by its file name.
+     */
     public String key() {
         String name = isValid() ? Trees.name(pod) : stem();
         String namespace = isValid() ? Trees.namespace(pod) : "kube-system";
@@ -125,7 +130,9 @@ public record Manifest(Path file, String text, ObjectNode pod, String error) {
         return !key().contains("/");
     }
 
-    /** The Pod without the containers that never start: a component has only its first one. */
+    /**
+     * The Pod without the containers that never start: a component runs only the first container.
+     */
     public ObjectNode running() {
         ObjectNode copy = pod.deepCopy();
         if (isComponent()) {
@@ -145,7 +152,7 @@ public record Manifest(Path file, String text, ObjectNode pod, String error) {
         return Trees.text(pod, "metadata", "annotations", ORIGINAL);
     }
 
-    /** The first word of its command; empty if it has none. */
+    /** The first word of the container's command; empty if there is no command. */
     public String program() {
         return container().at("/command/0").asString("");
     }
@@ -164,7 +171,7 @@ public record Manifest(Path file, String text, ObjectNode pod, String error) {
         return args;
     }
 
-    /** The words that give a flag. */
+    /** All arguments that set this flag. */
     public List<String> flag(String name) {
         return args().stream().filter(word -> nameOf(word).equals(name)).toList();
     }
@@ -190,7 +197,10 @@ public record Manifest(Path file, String text, ObjectNode pod, String error) {
         return word.matches("-[\\w-]*(file|dir|path|config|certificate|key|authority)=(?!-$).+");
     }
 
-    /** Where a path of the container is on its node; empty if no hostPath is mounted there. */
+    /**
+     * Translates a path in the container to the path on the node; empty if no hostPath is mounted
+     * there.
+     */
     Optional<String> mounted(String path) {
         return container()
                 .path("volumeMounts")
@@ -206,7 +216,11 @@ public record Manifest(Path file, String text, ObjectNode pod, String error) {
                 });
     }
 
-    /** The rest of a path in a folder, with its first separator. Both may be another system's. */
+    /**
+     * The part of the path after the folder, with its leading separator; empty if the path is
+     * outside the folder. It takes strings, because the paths may come from another operating
+     * system.
+     */
     static Optional<String> below(String folder, String path) {
         String start = folder.replaceFirst("[/\\\\]+$", "");
         return Optional.of(path)

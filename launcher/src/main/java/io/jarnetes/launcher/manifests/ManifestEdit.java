@@ -30,7 +30,7 @@ final class ManifestEdit {
         this.text = before.text();
     }
 
-    /** A path or flag in YAML. */
+    /** Formats a path or flag as a YAML scalar, in quotes if necessary. */
     static String scalar(String value) {
         return value.matches("[\\w/-][\\w/.,:=+*-]*[\\w/*]") ? value : Json.tree(value).toString();
     }

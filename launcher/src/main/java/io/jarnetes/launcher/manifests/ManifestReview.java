@@ -14,7 +14,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Describes the user's edits: those that have no effect here, and those that may be to blame. */
+/**
+ * Describes the user's edits: those that have no effect here, and those that may have broken a
+ * component.
+ */
 public record ManifestReview(Manifests manifests) {
 
     private static final Pattern EFFECTIVE =
@@ -23,7 +26,7 @@ public record ManifestReview(Manifests manifests) {
                             + "|spec\\.containers\\[0]\\.(name|command|args|volumeMounts\\[\\d+]\\.(name|mountPath|subPath))"
                             + "|spec\\.volumes\\[\\d+]\\.(name|hostPath\\.path)");
 
-    /** The fields that contain effective ones. */
+    /** The parents of the fields in {@link #EFFECTIVE}. */
     private static final Pattern PARENTS =
             Pattern.compile(
                     "|metadata|spec(\\.containers(\\[0](\\.volumeMounts(\\[\\d+])?)?)?|\\.volumes(\\[\\d+](\\.hostPath)?)?)?");
@@ -31,7 +34,7 @@ public record ManifestReview(Manifests manifests) {
     /**
      * The warnings about all files.
      *
-     * @param components those that the cluster has
+     * @param components the names of the cluster's components
      */
     public List<String> warnings(List<Manifest> files, Collection<String> components) {
         Map<String, Manifest> chosen = Manifests.chosen(files);
@@ -68,9 +71,9 @@ public record ManifestReview(Manifests manifests) {
         }
         Manifest original = manifests.original(manifest);
         List<String> warnings = new ArrayList<>();
-        List<String> fields = idleFields("", original.pod(), manifest.pod()).toList();
+        List<String> fields = ignoredFields("", original.pod(), manifest.pod()).toList();
         if (!fields.isEmpty()) {
-            warnings.add("no effect on the program: " + String.join(", ", fields));
+            warnings.add("these fields have no effect here: " + String.join(", ", fields));
         }
         List<String> usual = unmounted(original);
         List<String> flags =
@@ -92,7 +95,7 @@ public record ManifestReview(Manifests manifests) {
                 .toList();
     }
 
-    private static Stream<String> idleFields(String path, JsonNode old, JsonNode now) {
+    private static Stream<String> ignoredFields(String path, JsonNode old, JsonNode now) {
         if (old.equals(now) || EFFECTIVE.matcher(path).matches()) {
             return Stream.empty();
         }
@@ -102,19 +105,19 @@ public record ManifestReview(Manifests manifests) {
         if (now.isArray()) {
             return IntStream.range(0, now.size())
                     .boxed()
-                    .flatMap(i -> idleFields(path + "[" + i + "]", old.path(i), now.path(i)));
+                    .flatMap(i -> ignoredFields(path + "[" + i + "]", old.path(i), now.path(i)));
         }
         return Stream.concat(now.propertyNames().stream(), old.propertyNames().stream())
                 .distinct()
                 .flatMap(name ->
-                        idleFields(
+                        ignoredFields(
                                 path.isEmpty() ? name : path + "." + name,
                                 old.path(name),
                                 now.path(name)));
     }
 
     /** The edits of command and volumes since the component was last healthy. */
-    public List<String> suspects(Manifest manifest) {
+    public List<String> recentEdits(Manifest manifest) {
         Manifest healthy = lastHealthy(manifest);
         List<String> edits = new ArrayList<>();
         if (!manifest.program().equals(healthy.program())) {

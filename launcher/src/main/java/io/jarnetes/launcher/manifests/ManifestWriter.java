@@ -47,7 +47,7 @@ public record ManifestWriter(Manifests manifests) {
     /**
      * Brings a component's manifest up to date, or writes its first one.
      *
-     * @param args those that it would have without manifests
+     * @param args the arguments that the component would get without static Pods
      * @throws UserException if the user has removed or broken the manifest
      */
     public Manifest update(String component, String program, List<String> args) {
@@ -83,17 +83,18 @@ public record ManifestWriter(Manifests manifests) {
         return merged(usual(component, program, args));
     }
 
-    /** Says which flags of {@code up} the manifest overrules. */
-    public Optional<String> overruled(Manifest manifest) {
-        return overruled(manifest, manifests.original(manifest));
+    /** Says which flags of {@code up} the manifest overrides. */
+    public Optional<String> describeOverrides(Manifest manifest) {
+        return describeOverrides(manifest, manifests.original(manifest));
     }
 
-    /** The same for a {@link #preview}. */
-    public Optional<String> overruled(Manifest manifest, String program, List<String> args) {
-        return overruled(manifest, usual(manifest.key(), program, args));
+    /** Says which of these arguments the result of {@link #preview} overrides. */
+    public Optional<String> describeOverrides(
+            Manifest manifest, String program, List<String> args) {
+        return describeOverrides(manifest, usual(manifest.key(), program, args));
     }
 
-    private static Optional<String> overruled(Manifest manifest, Manifest usual) {
+    private static Optional<String> describeOverrides(Manifest manifest, Manifest usual) {
         List<String> changes =
                 manifest.differingFlags(usual).stream()
                         .filter(name -> !usual.flag(name).isEmpty())
@@ -112,7 +113,7 @@ public record ManifestWriter(Manifests manifests) {
                 ? usual
                 : found.filter(Manifest::isValid)
                         .map(manifest -> merge(manifest, usual))
-                        .orElseThrow(() -> new UserException(manifests.lack(usual.key())));
+                        .orElseThrow(() -> new UserException(manifests.whyUnusable(usual.key())));
     }
 
     Manifest merge(Manifest manifest, Manifest usual) {
@@ -121,7 +122,7 @@ public record ManifestWriter(Manifests manifests) {
         }
         Manifest original = manifests.original(manifest);
         String root = Trees.text(original.pod(), Manifests.ROOT);
-        // If the original is lost, all differences count as the user's.
+        // If the original is lost, all differences count as the user's edits.
         Manifest base = root.isEmpty() ? usual : moved(original, root);
         Manifest theirs = moved(manifest, root);
         ManifestEdit edit = new ManifestEdit(theirs);
@@ -131,7 +132,8 @@ public record ManifestWriter(Manifests manifests) {
             if (old.size() == 1 && now.size() == 1) {
                 theirs.flag(name)
                         .forEach(word ->
-                                edit.replace(word, follow(word, old.getFirst(), now.getFirst())));
+                                edit.replace(
+                                        word, updateValue(word, old.getFirst(), now.getFirst())));
             } else if (theirs.flag(name).equals(old)) {
                 old.forEach(edit::removeFlag);
                 now.reversed().forEach(edit::addFlag);
@@ -142,8 +144,11 @@ public record ManifestWriter(Manifests manifests) {
         return edit.result();
     }
 
-    /** In a list that the user has edited, such as one of URLs, our own items still follow. */
-    private static String follow(String word, String old, String now) {
+    /**
+     * Updates a flag's value. In a list that the user has edited, only the items that we wrote are
+     * updated.
+     */
+    private static String updateValue(String word, String old, String now) {
         List<String> before = List.of(Manifest.valueOf(old).split(",", -1));
         List<String> after = List.of(Manifest.valueOf(now).split(",", -1));
         if (word.equals(old) || before.size() != after.size()) {
@@ -160,7 +165,10 @@ public record ManifestWriter(Manifests manifests) {
         return word.substring(0, word.indexOf('=') + 1) + value;
     }
 
-    /** A copy of a data directory must not use the files of the first one. */
+    /**
+     * Rewrites the paths after the data directory was moved or copied, so that they don't point at
+     * the old one.
+     */
     private Manifest moved(Manifest manifest, String root) {
         ManifestEdit edit = new ManifestEdit(manifest);
         UnaryOperator<String> move =
@@ -238,7 +246,7 @@ public record ManifestWriter(Manifests manifests) {
         return flag.contains("=") ? flag : flag + "=true";
     }
 
-    /** The path by which the user's shell knows a file. */
+    /** The file's path as the user's shell sees it. */
     private String onNode(Path file) {
         String path = file.toAbsolutePath().normalize().toString();
         return Manifest.below(manifests.dir().toString(), path)

@@ -33,7 +33,7 @@ public record Manifests(Path dir) {
 
     static final String LAB_DATA = "/var/lib";
 
-    /** The field of an original that says where the data directory was. */
+    /** The field in which an original manifest records the path of the data directory. */
     static final String ROOT = "dataDirectory";
 
     private static final String STATE = "static-pods";
@@ -45,7 +45,7 @@ public record Manifests(Path dir) {
                 : Optional.empty();
     }
 
-    /** Makes the directory remember the flag. */
+    /** Records in the data directory that static Pods are enabled. */
     public static void enable(Path dir, boolean inLab) {
         if (of(dir).isEmpty()) {
             write(dir.resolve(STATE).resolve(inLab ? "lab" : "host"), "");
@@ -69,12 +69,18 @@ public record Manifests(Path dir) {
         return folder().resolve(Manifest.podName(component) + ".yaml");
     }
 
-    /** The manifest with which it was last healthy; missing if it has never had one. */
+    /**
+     * The manifest with which the component was last healthy. The file exists from the component's
+     * first start.
+     */
     public Path lastHealthy(String component) {
         return state(Manifest.podName(component) + ".yaml");
     }
 
-    /** All files but hidden ones and those of editors. A missing folder is an empty one. */
+    /**
+     * Reads all files except hidden files and editors' temporary files. A missing folder counts as
+     * empty.
+     */
     public List<Manifest> files() {
         try (Stream<Path> files = Folders.list(folder())) {
             return files.filter(file ->
@@ -91,7 +97,10 @@ public record Manifests(Path dir) {
         }
     }
 
-    /** The files that count, by their keys. Of several for one Pod, the one named after it wins. */
+    /**
+     * The manifests in effect, by key. If several define the same Pod, the file named after the Pod
+     * wins.
+     */
     public static Map<String, Manifest> chosen(List<Manifest> files) {
         Map<String, Manifest> chosen = new TreeMap<>();
         for (Manifest file : files) {
@@ -115,7 +124,7 @@ public record Manifests(Path dir) {
     }
 
     /** Why a component has no valid manifest. */
-    public String lack(String component) {
+    public String whyUnusable(String component) {
         return find(component)
                 .map(found ->
                         "the manifest %s is invalid: %s".formatted(found.file(), found.error()))
@@ -124,7 +133,9 @@ public record Manifests(Path dir) {
                                 .formatted(folder(), Manifest.podName(component)));
     }
 
-    /** Its manifest, or else the last healthy one: a stopped component still has its files. */
+    /**
+     * The component's manifest, or else its last healthy one, which still says where its data is.
+     */
     Optional<Manifest> known(String component) {
         return find(component).filter(Manifest::isValid).or(() -> saved(component));
     }
@@ -133,7 +144,10 @@ public record Manifests(Path dir) {
         return Optional.of(Manifest.read(lastHealthy(component))).filter(Manifest::isValid);
     }
 
-    /** What the user began with. A manifest that doesn't say goes by the last healthy one. */
+    /**
+     * The manifest as {@code up} wrote it. If the user has removed the annotation, that of the last
+     * healthy manifest is used.
+     */
     Manifest original(Manifest manifest) {
         return namedOriginal(manifest)
                 .or(() -> saved(manifest.key()).flatMap(this::namedOriginal))
@@ -147,7 +161,7 @@ public record Manifests(Path dir) {
                 .filter(Manifest::isValid);
     }
 
-    /** Its arguments, with the paths at which this process finds the files. */
+    /** The manifest's arguments, with container paths translated to local paths. */
     public List<String> args(Manifest manifest) {
         List<String> roots = new ArrayList<>(inLab() ? List.of(LAB_CONFIG, LAB_DATA) : List.of());
         roots.addFirst(Trees.text(original(manifest).pod(), ROOT));
@@ -170,7 +184,10 @@ public record Manifests(Path dir) {
                 .toList();
     }
 
-    /** The options with the manifests' flags that decide which Leases and accounts to expect. */
+    /**
+     * Copies --leader-elect and --controllers from the manifests into the options, so that health
+     * checks know which Leases and ServiceAccounts to expect.
+     */
     public static UpOptions followed(UpOptions options) {
         Manifests all = of(options.dataDir()).orElse(null);
         if (all == null) {
@@ -214,7 +231,7 @@ public record Manifests(Path dir) {
         return of(dir).flatMap(all -> all.path(member, DATA_DIR)).orElse(dir.resolve(member));
     }
 
-    /** Keeps a manifest with which its component is healthy. */
+    /** Saves the manifest as its component's last healthy one. */
     public void keep(Manifest manifest) {
         if (saved(manifest.key()).filter(old -> old.text().equals(manifest.text())).isEmpty()) {
             write(lastHealthy(manifest.key()), manifest.text());

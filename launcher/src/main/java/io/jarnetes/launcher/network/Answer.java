@@ -6,7 +6,7 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a component has answered.
+ * A component's HTTP response.
  *
  * @param code the HTTP status, with 200 for every success; 0 if no answer came
  * @param text the body, or the message of an error

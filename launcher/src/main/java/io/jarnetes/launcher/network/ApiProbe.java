@@ -31,7 +31,7 @@ public final class ApiProbe implements AutoCloseable {
      */
     public static final Duration STARTING = Duration.ofSeconds(30);
 
-    /** Secrets whose key is lost don't count here: the rest of the cluster is still of use. */
+    /** Ignores Secrets that can't be decrypted, because the rest of the cluster still works. */
     public static final String READY = "/readyz?exclude=informer-sync";
 
     public static final String READS_SECRETS = "/readyz/informer-sync";
@@ -154,7 +154,7 @@ public final class ApiProbe implements AutoCloseable {
     /**
      * Asks the API server whether it would accept a write, which it doesn't store.
      *
-     * @param user whom to impersonate; empty for nobody
+     * @param user the user to impersonate; empty for no impersonation
      */
     public Answer dryRun(String user, String method, String path, ObjectNode body, Duration time) {
         List<Map.Entry<String, String>> headers = new ArrayList<>();

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 /** A program whose output and exit status also go to its mirror Pod. */
 record Contained(Program program, ContainerRun container) implements Program {
 
-    /** Stands in for a program that its manifest can't start. */
+    /** Runs instead of the program if its manifest is refused, and only prints the reason. */
     record Refused(String name, String why) implements Program {
 
         @Override

@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What can't be done with static Pods. */
+/** Rejects the options and manifests that static Pods don't support. */
 public final class ManifestRules {
 
     private ManifestRules() {}
 
     /**
-     * @throws UserException if these options don't go with static Pods
+     * @throws UserException if these options can't be combined with static Pods
      */
     public static void check(UpOptions options) {
         if (options.workers().enabled() || options.components().apiOnly() || options.temporary()) {
@@ -27,7 +27,7 @@ public final class ManifestRules {
         }
     }
 
-    /** Why a valid manifest starts nothing; empty if it starts this program. */
+    /** Why the program can't be started from this valid manifest; empty if it can. */
     public static Optional<String> refusal(
             Manifests manifests, Manifest manifest, String program, CommandLines lines) {
         if (!manifest.program().matches("(/usr/local/bin/)?" + program)) {
@@ -35,7 +35,7 @@ public final class ManifestRules {
                     "exec: %s: executable file not found in $PATH; this Pod has only %s"
                             .formatted(GoQuote.of(manifest.program()), program));
         }
-        // Other commands read these files too, and have another current folder.
+        // Other commands read these paths too, possibly from a different working directory.
         boolean etcd = program.equals("etcd");
         String flag = etcd ? Manifests.DATA_DIR : Manifests.ENCRYPTION;
         Optional<Path> path = manifests.path(manifest, flag);
@@ -43,10 +43,10 @@ public final class ManifestRules {
             return Optional.of("--" + flag + " and its volume must have absolute paths");
         }
         return path.filter(_ -> etcd)
-                .flatMap(folder -> ofMember(manifests, manifest, folder, lines));
+                .flatMap(folder -> memberRefusal(manifests, manifest, folder, lines));
     }
 
-    private static Optional<String> ofMember(
+    private static Optional<String> memberRefusal(
             Manifests manifests, Manifest manifest, Path folder, CommandLines lines) {
         List<CommandLines.Member> others =
                 lines.members().stream()
@@ -56,7 +56,7 @@ public final class ManifestRules {
             if (!MemberData.exists(folder)) {
                 return Optional.of(
                         folder
-                                + " has no data of etcd; restore a snapshot into it with `etcdutl snapshot restore FILE --data-dir FOLDER`");
+                                + " has no data for etcd; restore a snapshot into it with `etcdutl snapshot restore FILE --data-dir FOLDER`");
             }
             if (others.stream().anyMatch(other -> other.folder().equals(folder))) {
                 return Optional.of(folder + " belongs to another member");

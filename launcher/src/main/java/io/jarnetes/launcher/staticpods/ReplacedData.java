@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Notices when etcd starts on other data. Its revision may then have gone back, and the caches of
- * its clients would wait for ever, or act on objects that no longer exist.
+ * Notices when etcd starts on replaced data, as after a restore. Its revision may then have gone
+ * back, and the caches of its clients would wait for ever, or act on objects that no longer exist.
  */
 final class ReplacedData {
 
@@ -32,7 +32,10 @@ final class ReplacedData {
         this.components = components;
     }
 
-    /** Differs for a folder that was put in the place of another. Empty if there is no data. */
+    /**
+     * An ID of the member's folder that changes when the folder is replaced; empty if there is no
+     * data.
+     */
     private Optional<String> identity(String name) {
         Path folder = Manifests.memberFolder(dir, name).resolve("member");
         try {
@@ -43,7 +46,7 @@ final class ReplacedData {
         }
     }
 
-    /** A new member has a folder only once it runs. */
+    /** Records the folder of a new member, which doesn't exist yet when the member is launched. */
     void healthy(String name) {
         if (MemberSlot.isName(name) && !folders.containsKey(name)) {
             identity(name).ifPresent(folder -> folders.put(name, folder));
@@ -59,7 +62,7 @@ final class ReplacedData {
         healthy(name);
     }
 
-    /** The running components that need a restart, if these are restarted now. */
+    /** The running components whose caches become stale if the given components restart now. */
     List<String> outdatedBy(Collection<String> restarted) {
         List<String> others =
                 components.statuses().stream()

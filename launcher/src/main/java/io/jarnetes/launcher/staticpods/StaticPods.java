@@ -45,18 +45,18 @@ import tools.jackson.databind.node.ObjectNode;
 /** Does a kubelet's work for the manifests of one running control plane. */
 public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable {
 
-    private static final Duration LOOK = Duration.ofMillis(250);
-    private static final Duration PROBE = Duration.ofMillis(500);
-    private static final Duration PROBE_WHEN_READY = Duration.ofSeconds(10);
+    private static final Duration POLL_PERIOD = Duration.ofMillis(250);
+    private static final Duration PROBE_PERIOD = Duration.ofMillis(500);
+    private static final Duration PROBE_PERIOD_WHEN_READY = Duration.ofSeconds(10);
     private static final Duration MIRROR_LIMIT = Duration.ofSeconds(20);
 
-    /** Begins a run as it would without manifests, but with the program wrapped. */
+    /** Starts a component in the usual way, after passing its program through {@code wrap}. */
     public interface Starter {
         Component start(Line line, UnaryOperator<Program> wrap);
     }
 
     /**
-     * @param run the latest; null for a simulated Pod
+     * @param run the container's latest run; null for a simulated Pod
      */
     private record Active(Manifest manifest, StaticPod pod, @Nullable ContainerRun run) {
 
@@ -78,7 +78,10 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
     private final StopSignal signal = new StopSignal();
     private final Map<String, Active> active = new ConcurrentHashMap<>();
 
-    /** For each component that was launched, the Pod that was last acted on; empty for none. */
+    /**
+     * For each component that was launched, the Pod that was last applied; an empty object if it
+     * had no valid manifest.
+     */
     private final Map<String, ObjectNode> applied = new HashMap<>();
 
     private List<Manifest> files = List.of();
@@ -102,7 +105,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
     }
 
     /**
-     * Begins the next run of any component.
+     * Starts a component, from its manifest if it is a static Pod.
      *
      * @throws UserException if it needs a manifest and has no valid one
      */
@@ -149,7 +152,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
         }
         applied.put(name, manifest.pod());
         if (!active.containsKey(name)) {
-            writer.overruled(manifest).ifPresent(notices);
+            writer.describeOverrides(manifest).ifPresent(notices);
         }
         return activate(manifest);
     }
@@ -176,13 +179,13 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
     /** Whether a component's failure may come from the user's work on its manifest. */
     public boolean isEdited(String name) {
         Active now = active.get(name);
-        return now == null || !new ManifestReview(manifests).suspects(now.manifest()).isEmpty();
+        return now == null || !new ManifestReview(manifests).recentEdits(now.manifest()).isEmpty();
     }
 
-    /** Begins to follow the files. Call it once all components have been started. */
+    /** Starts watching the manifests. Call it once all components have been started. */
     public void watch() {
-        repeat("manifests", LOOK, () -> apply(changes()));
-        repeat("probes", PROBE, this::probe);
+        repeat("manifests", POLL_PERIOD, () -> apply(changes()));
+        repeat("probes", PROBE_PERIOD, this::probe);
     }
 
     private void repeat(String name, Duration period, Runnable work) {
@@ -209,7 +212,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
     private synchronized Map<String, Boolean> changes() {
         List<Manifest> before = files;
         files = manifests.files();
-        // An editor may have emptied or renamed the file that it is saving.
+        // Wait until two polls agree: an editor may empty or rename a file while saving it.
         if (!files.equals(before) || signal.isStopped() || retireRemovedMembers()) {
             return Map.of();
         }
@@ -251,7 +254,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
         for (ComponentStatus status : components.statuses().reversed()) {
             String name = status.name();
             if (!changes.getOrDefault(name, true)) {
-                notice(manifests.lack(name));
+                notice(manifests.whyUnusable(name));
                 components.stop(name);
             } else if (changes.containsKey(name)) {
                 notice("starting " + name + " with its new manifest");
@@ -259,12 +262,12 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
             } else if (changes.containsValue(true)
                     && (status.state() == State.FAILED || status.state() == State.WAITING)
                     && active.containsKey(name)) {
-                // It may have failed only because of the other manifest.
+                // The change to another manifest may have fixed this component too.
                 restarted.add(name);
             }
         }
         if (restarted.addAll(data.outdatedBy(restarted))) {
-            notice("restarting the other components, because etcd has other data");
+            notice("restarting the other components, because etcd's data was replaced");
         }
         if (!restarted.isEmpty()) {
             components.restart(
@@ -279,7 +282,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
     private void probe() {
         Map<String, Active> asked = Map.copyOf(active);
         if (asked.values().stream().noneMatch(Active::needsProbe)
-                && System.nanoTime() - probedNanos < PROBE_WHEN_READY.toNanos()) {
+                && System.nanoTime() - probedNanos < PROBE_PERIOD_WHEN_READY.toNanos()) {
             return;
         }
         probedNanos = System.nanoTime();
@@ -287,12 +290,12 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
                 HealthCheck.of(manifests.dir(), Remembered.read(manifests.dir())).all()) {
             Active each = asked.get(row.name());
             if (each != null && each.runs()) {
-                probed(each, row, row.healthy() && !hidesSecrets(each.manifest()));
+                probed(each, row, row.healthy() && !cannotReadSecrets(each.manifest()));
             }
         }
     }
 
-    private boolean hidesSecrets(Manifest manifest) {
+    private boolean cannotReadSecrets(Manifest manifest) {
         if (!manifest.lacksEncryption()) {
             return false;
         }
@@ -310,12 +313,15 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
         Objects.requireNonNull(each.run()).probed(row.healthy());
     }
 
-    /** Lets a ready cluster show its Pods. It works without them, so the wait has a limit. */
+    /**
+     * Waits until the mirror Pods are Ready. The cluster works without them, so a time-out isn't an
+     * error.
+     */
     public void awaitMirrors(CompletableFuture<Void> stop) {
         ProgressTimeout timeout = new ProgressTimeout(MIRROR_LIMIT);
         while (active.values().stream()
                 .anyMatch(each -> each.runs() && !settled.contains(each.pod()))) {
-            if (stop.isDone() || timeout.exhausted() || !signal.pause(LOOK.dividedBy(10))) {
+            if (stop.isDone() || timeout.exhausted() || !signal.pause(POLL_PERIOD.dividedBy(10))) {
                 return;
             }
         }

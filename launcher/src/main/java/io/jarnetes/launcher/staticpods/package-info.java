@@ -4,7 +4,8 @@
  *
  * <p>Threads: one polls the files, because shared folders send no notifications, and one checks the
  * components' health. A launch holds its component's lock and then takes that of {@link
- * io.jarnetes.launcher.staticpods.StaticPods}, so nothing is started or stopped under the latter.
+ * io.jarnetes.launcher.staticpods.StaticPods}, so no component may be started or stopped while that
+ * second lock is held.
  */
 @NullMarked
 package io.jarnetes.launcher.staticpods;

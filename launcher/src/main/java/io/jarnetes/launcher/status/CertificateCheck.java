@@ -10,13 +10,13 @@ import java.util.stream.Collectors;
 /** Finds keys, certificates and kubeconfigs that don't work, from the files alone. */
 final class CertificateCheck {
 
-    /** A wrong clock or another CA spoils all files at once. */
+    /** Keeps the message short when a wrong clock or a replaced CA invalidates all files. */
     private static final int MOST_SHOWN = 4;
 
     private CertificateCheck() {}
 
     /**
-     * @param thorough whether to compute every signature, which a healthy cluster is spared
+     * @param thorough whether to verify every signature, which is too slow for a healthy cluster
      */
     static List<Finding> findings(Path dir, boolean thorough) {
         ClusterPki cluster = ClusterPki.ofLastStart(dir);
@@ -45,7 +45,7 @@ final class CertificateCheck {
                                 shown.stream()
                                         .map(fault ->
                                                 effect(fault.owner())
-                                                        + ", at the latest after a restart")
+                                                        + ", now or after the next restart")
                                         .distinct()
                                         .toList(),
                                 List.of(

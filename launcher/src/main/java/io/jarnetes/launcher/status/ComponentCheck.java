@@ -12,9 +12,11 @@ import java.util.stream.Stream;
 record ComponentCheck(Evidence seen, Findings found) {
 
     /** A component that has ended only once or twice may run after its next restart. */
-    private static final int RESTARTS_OF_A_LOOP = 2;
+    private static final int CRASH_LOOP_RESTARTS = 2;
 
-    /** For all components except etcd's members, whose importance depends on the quorum. */
+    /**
+     * Reports components that were stopped on purpose. {@link MemberCheck} covers etcd's members.
+     */
     void stopped() {
         for (ComponentStatus status : seen.statuses()) {
             if (!status.name().startsWith("etcd-")) {
@@ -29,7 +31,7 @@ record ComponentCheck(Evidence seen, Findings found) {
         }
     }
 
-    /** For all components except etcd's members. */
+    /** Reports components that have crashed, except etcd's members. */
     void crashed() {
         for (ComponentStatus status : seen.statuses()) {
             if (!status.name().startsWith("etcd-") && !isVictim(status)) {
@@ -39,7 +41,7 @@ record ComponentCheck(Evidence seen, Findings found) {
     }
 
     /**
-     * @param needed whether the cluster can't become ready without it
+     * @param needed whether the cluster can't become ready without this component
      */
     void crashed(String name, String effect, boolean needed) {
         ComponentStatus status = seen.status(name);
@@ -56,7 +58,7 @@ record ComponentCheck(Evidence seen, Findings found) {
                         List.of(
                                 seen.cures().logs(name),
                                 seen.cures().jarnetes("member", "start", name))),
-                needed && (failed || status.restarts() >= RESTARTS_OF_A_LOOP));
+                needed && (failed || status.restarts() >= CRASH_LOOP_RESTARTS));
     }
 
     void onPurpose(String name, String effect, boolean needed) {
@@ -80,7 +82,7 @@ record ComponentCheck(Evidence seen, Findings found) {
         }
     }
 
-    /** With these words, a component ends because of another one. */
+    /** Whether the component ended only because another one was unavailable. */
     static boolean isVictim(ComponentStatus status) {
         return status.lastReason().matches("(?is).*(leaderelection lost|does not answer).*");
     }

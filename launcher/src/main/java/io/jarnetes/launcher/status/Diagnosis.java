@@ -28,8 +28,9 @@ public final class Diagnosis {
     }
 
     /**
-     * Asks the cluster that runs on a data directory. Silent components make this take seconds. It
-     * opens no file that the cluster has locked, so the cluster's own process may call it.
+     * Diagnoses the cluster that runs on a data directory. Silent components make this take
+     * seconds. It opens no file that the cluster has locked, so the cluster's own process may call
+     * it.
      */
     public static Diagnosis of(Path dir) {
         return of(dir, false);
@@ -51,22 +52,28 @@ public final class Diagnosis {
         }
     }
 
-    /** Only faulty files in {@code pki}, or else stored values that can't be decrypted. */
+    /**
+     * Checks only the files in {@code pki} and, if they are intact, whether the stored values can
+     * be decrypted.
+     */
     public static List<Finding> ofKeys(Path dir) {
         List<Finding> files = CertificateCheck.findings(dir, false);
         return files.isEmpty() ? EncryptionCheck.inEtcd(dir) : files;
     }
 
-    /** Also compares the members' databases, which is only for a process beside the cluster's. */
+    /**
+     * Also compares the members' databases. The cluster's own process must not call this, because
+     * it would lose its file locks.
+     */
     public static Diagnosis withMembersData(Path dir) {
         Thread.ofPlatform().daemon().start(() -> warmUp(dir));
         return of(dir, true);
     }
 
-    /** In a new JVM, the first file lock and the first JSON take as long as all TLS handshakes. */
+    /** Preloads the classes for JSON and file locks, which takes as long as all TLS handshakes. */
     private static void warmUp(Path dir) {
         var _ = Json.bytes(Json.parse("{}"));
-        // A member that starts meanwhile waits for this lock.
+        // Taking this lock is safe: a member that starts meanwhile waits for it.
         var _ = MemberData.isInUse(dir.resolve("etcd-1"));
     }
 
@@ -81,13 +88,13 @@ public final class Diagnosis {
         if (!found.blocked()) {
             checkServers(membersData);
         }
-        checkRest();
+        reportUnexplained();
     }
 
     private void checkServers(boolean membersData) {
         Survey survey = seen.survey();
         ComponentCheck components = new ComponentCheck(seen, found);
-        // Without this, each further request could wait for the whole time limit.
+        // Don't ask a silent API server again: each request would wait for its time-out.
         boolean answers = survey.get(Survey.NODES).code() != 0;
         boolean etcdWorks = new MemberCheck(seen, found, components).run(membersData);
         if (!found.blocked()) {
@@ -119,14 +126,16 @@ public final class Diagnosis {
             components.crashed();
         }
         if (!etcdWorks && !found.isEmpty()) {
-            symptomsAreEffects();
+            addUnexplainedAsEffects();
         }
     }
 
-    /** Makes sure that a cluster without findings is healthy and ready. */
-    private void checkRest() {
+    /**
+     * Reports what no check has explained, so that only a healthy, ready cluster has no findings.
+     */
+    private void reportUnexplained() {
         if (found.blocked()) {
-            symptomsAreEffects();
+            addUnexplainedAsEffects();
             return;
         }
         List<ComponentHealth> rest = unexplained();
@@ -153,7 +162,7 @@ public final class Diagnosis {
         }
     }
 
-    private void symptomsAreEffects() {
+    private void addUnexplainedAsEffects() {
         List<ComponentHealth> rest = unexplained();
         if (!rest.isEmpty()) {
             found.addEffect(notWorking(rest));

@@ -19,9 +19,9 @@ final class EncryptionCheck {
 
     private static final String KIND = "encryption";
     private static final String REQUESTS_FAIL =
-            "requests for these objects and their lists fail, at the latest after a restart";
+            "reading or listing these objects fails, now or after the next restart";
     private static final String DELETION =
-            "otherwise the repair deletes them; if kubectl can still read them, save them first";
+            "without the key, the repair deletes these objects; if kubectl can still read them, save them first";
 
     private final Path dir;
     private final EncryptionFiles files;
@@ -34,8 +34,8 @@ final class EncryptionCheck {
     }
 
     /**
-     * @param errors the API server's, for values that it can't read. With AES-CBC, a wrong key
-     *     sometimes shows only as a value that can't be decoded
+     * @param errors the API server's errors for values that it can't read. With AES-CBC, a wrong
+     *     key sometimes shows only as a value that can't be decoded
      */
     static List<Finding> findings(Evidence seen, List<String> errors) {
         Path dir = seen.cures().dir();
@@ -72,7 +72,7 @@ final class EncryptionCheck {
     }
 
     private Finding invalidFile(String fault) {
-        String effect = "the API server can't start with it";
+        String effect = "the API server can't start with this file";
         if (!files.inUse().equals(files.usual())) {
             return new Finding(
                     KIND, fault, List.of(effect + "; correct your file first"), List.of(restart()));
@@ -86,7 +86,10 @@ final class EncryptionCheck {
                         List.of(cures.jarnetes("pki", "repair"), restart())));
     }
 
-    /** Completes a repair of files if no encryption key is left, as after deleting {@code pki}. */
+    /**
+     * Adds the deletion of unreadable Secrets to a finding if no encryption key is left, as after
+     * deleting {@code pki}.
+     */
     static Finding withLostKeys(Path dir, Finding finding) {
         EncryptionFiles files = EncryptionFiles.of(dir);
         if (!files.inUse().equals(files.usual())
@@ -103,7 +106,10 @@ final class EncryptionCheck {
                 Stream.concat(finding.commands().stream(), check.deletion().stream()).toList());
     }
 
-    /** A running API server may still write with its old configuration. */
+    /**
+     * Stops the API server during the repair, because it could still write with its old
+     * configuration.
+     */
     private List<String> rewriting() {
         return List.of(
                 cures.jarnetes("member", "stop", "kube-apiserver"),
@@ -130,7 +136,7 @@ final class EncryptionCheck {
                                     KIND,
                                     "the API server runs without the encryption keys of "
                                             + files.inUse(),
-                                    List.of("it can't read all Secrets"),
+                                    List.of("some Secrets can't be read"),
                                     List.of(restart())))
                     : Optional.empty();
         }
@@ -143,7 +149,7 @@ final class EncryptionCheck {
                                 cause(all),
                                 List.of(
                                         REQUESTS_FAIL,
-                                        "nothing is lost: the repair stores them again with the present configuration"),
+                                        "nothing is lost: the repair rewrites them with the current configuration"),
                                 rewriting())
                         : new Finding(
                                 KIND,
@@ -167,7 +173,7 @@ final class EncryptionCheck {
     }
 
     private String unrecoverable(String what) {
-        return "if an earlier start had --kube-apiserver-arg=encryption-provider-config, start with it again instead. %s can't be recovered without the lost key; if you have its file, first copy it to %s.old"
+        return "if an earlier start had --kube-apiserver-arg=encryption-provider-config, restart with that flag instead of repairing. %s can't be recovered without the lost key; if you have its file, first copy it to %s.old"
                 .formatted(what, files.usual());
     }
 

@@ -16,13 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds manifests that are missing or invalid, and edits since which a component is unhealthy. */
+/** Finds manifests that are missing or invalid, and edits that have broken a component. */
 record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
 
     /**
-     * @param edits false if something else explains unhealthy components
+     * @param blameEdits false if something else explains unhealthy components
      */
-    void run(boolean edits) {
+    void run(boolean blameEdits) {
         List<CommandLines.Line> lines =
                 seen.survey().lines().all().stream()
                         .filter(CommandLines.Line::hasManifest)
@@ -38,12 +38,12 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
                 if (Files.exists(manifests.lastHealthy(name))) {
                     add(
                             name,
-                            manifests.lack(name),
+                            manifests.whyUnusable(name),
                             manifest == null ? manifests.file(name) : manifest.file(),
                             true);
                 }
             } else if (manifest.lacksEncryption()
-                    && !new ManifestReview(manifests).suspects(manifest).isEmpty()
+                    && !new ManifestReview(manifests).recentEdits(manifest).isEmpty()
                     && seen.survey().get(ApiProbe.READY).ok()
                     && !seen.survey().get(ApiProbe.READS_SECRETS).ok()) {
                 found.explain(name);
@@ -59,24 +59,24 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
                                                         manifest.file()))),
                         true);
             } else if (seen.table().healthy()) {
-                // The answers may still be those of the run before the edit.
-                if (!new ManifestReview(manifests).suspects(manifest).isEmpty()) {
+                // The component may not have restarted with the edit yet.
+                if (!new ManifestReview(manifests).recentEdits(manifest).isEmpty()) {
                     found.add(
                             new Finding(
                                     "starting",
                                     manifest.fileName()
-                                            + " has changed, and isn't known to work yet",
+                                            + " has changed, and its component hasn't passed a health check since",
                                     List.of(),
                                     List.of(seen.cures().jarnetes("status"))));
                 }
             } else {
-                if (edits && !healthy(name)) {
+                if (blameEdits && !healthy(name)) {
                     checkEdits(name, manifest);
                 }
                 // A component can be healthy with a flag that breaks the others.
                 if (!found.explains(name)) {
                     new ManifestWriter(manifests)
-                            .overruled(manifest)
+                            .describeOverrides(manifest)
                             .ifPresent(seen.table()::remark);
                 }
             }
@@ -84,13 +84,13 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
     }
 
     private void checkEdits(String name, Manifest manifest) {
-        String edits = String.join(", ", new ManifestReview(manifests).suspects(manifest));
+        String edits = String.join(", ", new ManifestReview(manifests).recentEdits(manifest));
         ComponentStatus status = seen.status(name);
         if (edits.isEmpty() || status.state() == State.STOPPED || !seen.fault(name).isEmpty()) {
             return;
         }
         String afterEdit = " after an edit of %s (%s)".formatted(manifest.fileName(), edits);
-        // In a crash loop, it runs for a moment now and then.
+        // A component in a crash loop is briefly RUNNING, so also check its last error.
         boolean blamed =
                 Stream.of(edits.split("[ ,=]"))
                         .anyMatch(word ->

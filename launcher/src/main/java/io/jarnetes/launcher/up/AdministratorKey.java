@@ -56,7 +56,7 @@ public final class AdministratorKey implements AutoCloseable {
     }
 
     private synchronized void write(KeyPair keys) {
-        // Damage stays for the user to see, instead of being half overwritten.
+        // Don't overwrite damaged files: `status` should report them as they are.
         if (!closed && !credentials.hasFaults()) {
             credentials.pki().replaceKeys(Profiles.admin(), credentials.pkiOptions(), keys);
         }

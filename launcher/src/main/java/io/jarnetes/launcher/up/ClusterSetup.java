@@ -34,11 +34,11 @@ public final class ClusterSetup {
     /**
      * Starts everything, but returns early, without being ready, once {@code stop} completes.
      *
-     * @param staticPods whether to switch them on; a directory that has them keeps them anyway
+     * @param staticPods whether to enable static Pods; false doesn't disable them
      * @param programs all programs, by name
      * @param from the data of a new cluster, which is closed when it has been copied; null for none
-     * @param notReady is told why an existing cluster can't become ready, and the start then waits
-     *     for a repair. If it is null, the start fails instead
+     * @param notReady receives the causes if an existing cluster can't become ready. The start then
+     *     waits for a repair. If it is null, the start fails instead
      */
     public static RunningCluster start(
             UpOptions options,

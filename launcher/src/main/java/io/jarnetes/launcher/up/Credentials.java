@@ -77,7 +77,7 @@ public final class Credentials {
      * addresses and ports of this start. Other damage stays for the user to find and repair.
      *
      * @param existing whether the cluster has been started before
-     * @param notice is told of each repair
+     * @param notice receives a line for each repair
      */
     public void complete(boolean existing, Consumer<String> notice) {
         List<Profile> profiles = cluster.profiles(hosts);
@@ -141,7 +141,7 @@ public final class Credentials {
         return !cluster.faults(false).isEmpty();
     }
 
-    /** Checks the files while the components start, so that these don't wait for it. */
+    /** Checks the PKI files in the background, so that the start isn't delayed. */
     void startCheck() {
         damaged =
                 CompletableFuture.supplyAsync(
@@ -156,12 +156,12 @@ public final class Credentials {
         return damaged.join();
     }
 
-    /** Keeps the encryption keys with which the API server is about to start. */
+    /** Saves a copy of the encryption keys with which the API server is about to start. */
     void keepEncryptionKeys(Consumer<String> notice) {
         try {
             EncryptionFiles.of(options.dataDir()).keepUsual();
         } catch (IOException e) {
-            notice.accept("no copy of the encryption keys can be kept: " + Sentence.of(e));
+            notice.accept("the encryption keys can't be backed up: " + Sentence.of(e));
         }
     }
 
@@ -206,7 +206,7 @@ public final class Credentials {
                         .formatted(server, remoteKubeconfig()));
     }
 
-    /** Whether the user has a kubeconfig with another server than that of this start. */
+    /** Whether the user's kubeconfig points at a different server URL than this start uses. */
     boolean pointsElsewhere(Profile user) {
         return pki.kubeconfigs()
                 .server(user.name())

@@ -33,7 +33,7 @@ public final class Detached {
     /** The first line that {@code up} prints when it needs a repair. */
     static final String NOT_READY = "The cluster can't become ready:";
 
-    /** How the last of those lines begins. */
+    /** The beginning of the last line of that message. */
     static final String STAYS = "It keeps running, and becomes ready after the repair.";
 
     private static final String PROPERTY = "jarnetes.detached";

@@ -87,7 +87,7 @@ public record PrintedCommands(List<String> commands, List<String> notes) {
         return args;
     }
 
-    /** The lines that the manifests would start. */
+    /** The command lines with the user's edits of the manifests applied. */
     private static List<CommandLines.Line> edited(
             Manifests manifests, CommandLines lines, List<String> notes) {
         ManifestWriter writer = new ManifestWriter(manifests);
@@ -101,7 +101,7 @@ public record PrintedCommands(List<String> commands, List<String> notes) {
                 try {
                     Manifest manifest =
                             writer.preview(line.component(), line.program(), line.args());
-                    writer.overruled(manifest, line.program(), line.args())
+                    writer.describeOverrides(manifest, line.program(), line.args())
                             .ifPresent(text -> notes.add("# " + text));
                     ManifestRules.refusal(manifests, manifest, line.program(), lines)
                             .ifPresentOrElse(

@@ -7,7 +7,9 @@ import io.jarnetes.os.UserShell;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** What {@code up} prints when it is ready, or can't be: what to do next, from any folder. */
+/**
+ * The next steps that {@code up} prints for a ready or a broken cluster. They work from any folder.
+ */
 public final class ReadyText {
 
     private static final String BOLD = "\u001b[1m";

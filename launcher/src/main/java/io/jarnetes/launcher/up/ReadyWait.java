@@ -35,12 +35,12 @@ public record ReadyWait(
 
     private static final long POLL_NANOS = 10_000_000;
 
-    /** A broken cluster may wait for hours. */
+    /** A broken cluster is polled less often, because it may stay broken for hours. */
     private static final long BROKEN_POLL_NANOS = 300_000_000;
 
     /**
      * @param launched when the components were started
-     * @param notReady is told what keeps the cluster from becoming ready, whenever that changes
+     * @param notReady receives the causes that prevent readiness, whenever they change
      * @return false if {@code stop} completes first
      * @throws UserException if a component fails
      */
@@ -76,14 +76,19 @@ public record ReadyWait(
         }
     }
 
-    /** A probe keeps the certificates that it has read, so it must be replaced when they are. */
+    /**
+     * Probes cache their certificates, so they are rebuilt when these modification times change.
+     */
     private List<Long> certificateDates() {
         return Stream.of("ca", "admin")
                 .map(name -> credentials.pki().certificate(name).toFile().lastModified())
                 .toList();
     }
 
-    /** Checks everything anew, because a repair may replace certificates or all data. */
+    /**
+     * Repeats even the checks that passed before, because a repair may replace certificates or all
+     * data.
+     */
     private boolean readyBefore(
             CompletableFuture<?> over, Instant since, StallWatch watch, long pauseNanos) {
         PkiDirectory pki = credentials.pki();
@@ -128,7 +133,9 @@ public record ReadyWait(
         return false;
     }
 
-    /** The components run without some of the files, and without reading the Secrets. */
+    /**
+     * A cluster can become ready despite a damaged PKI file or unreadable Secrets, so warn of them.
+     */
     private void reportFaultyKeys(ApiProbe api, Progress shown) {
         if (!directory.isFresh()
                 && (credentials.awaitsRepair() || !api.ask(ApiProbe.READS_SECRETS).ok())) {

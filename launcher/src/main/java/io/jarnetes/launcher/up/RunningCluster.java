@@ -77,7 +77,7 @@ public final class RunningCluster implements AutoCloseable {
     private @Nullable Snapshots snapshots;
     private @Nullable UpConsole console;
 
-    /** False for an ordinary start, which shouldn't spend time on looking for them. */
+    /** False for an ordinary start, which saves the request that lists the Nodes. */
     private boolean mayHaveSpareNodes;
 
     RunningCluster(
@@ -139,7 +139,7 @@ public final class RunningCluster implements AutoCloseable {
         mayHaveSpareNodes = true;
     }
 
-    /** The members' data is checked meanwhile, so that the start doesn't wait for that. */
+    /** Creates missing credentials, and checks the members' data in parallel to save time. */
     void completeFiles() {
         CompletableFuture<Void> checked =
                 CompletableFuture.runAsync(
@@ -218,7 +218,7 @@ public final class RunningCluster implements AutoCloseable {
         if (!awaitReady(stop, Progress.silent(), failWith("the snapshot is restored, but "))) {
             throw new UserException("the snapshot is restored, but the control plane was stopped");
         }
-        // If this restore has repaired a start, its caller expects jarnetes.env.
+        // If the restore has unblocked the start, wait until jarnetes.env is written.
         CompletableFuture.anyOf(wasReady, stop, failed()).join();
         reportSpareNodes();
         progress.notice("ready again");
@@ -287,7 +287,7 @@ public final class RunningCluster implements AutoCloseable {
         if (mayHaveSpareNodes) {
             reportSpareNodes();
         }
-        // The members may change between reading and writing their URLs.
+        // The lock keeps a concurrent membership change from being overwritten.
         synchronized (directory) {
             directory.ready(EnvFile.text(this));
         }

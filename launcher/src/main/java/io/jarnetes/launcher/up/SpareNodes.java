@@ -9,8 +9,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Names the Nodes of an earlier start or a snapshot that this start doesn't run. They aren't
- * deleted: their labels and Pods are the user's, who may only have forgotten a flag.
+ * Reports the Nodes of an earlier start or a snapshot that this start doesn't run. They aren't
+ * deleted, because the user may just have forgotten a flag, and would lose their labels and Pods.
  */
 final class SpareNodes {
 

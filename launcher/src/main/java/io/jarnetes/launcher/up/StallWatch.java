@@ -83,7 +83,9 @@ final class StallWatch implements Progress, AutoCloseable {
         checkError = error;
     }
 
-    /** Completes with the causes once they differ from those known. An empty text means none. */
+    /**
+     * Completes with the causes once they differ from {@code known}. An empty text means no cause.
+     */
     synchronized CompletableFuture<String> change(String known) {
         change = new CompletableFuture<>();
         if (!causes.equals(known)) {

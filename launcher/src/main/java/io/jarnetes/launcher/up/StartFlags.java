@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Says how a start differs from the last one. Most flags hold for one start only, so a user who
- * leaves one out would otherwise lose its effect without a word.
+ * leaves one out would otherwise lose its effect silently.
  */
 final class StartFlags {
 
@@ -24,7 +24,7 @@ final class StartFlags {
      * The flags that a restart can change, with their defaults. {@code --san} isn't one of them,
      * because certificates keep their names.
      *
-     * @param console null for a start without one
+     * @param console null if the start has no console
      */
     static List<String> of(UpOptions options, UpConsole.@Nullable Choice console) {
         List<String> flags = withoutPorts(options);
@@ -78,7 +78,7 @@ final class StartFlags {
         return flags;
     }
 
-    /** Empty for a first start, and for one like the last. */
+    /** Describes the changed flags; empty if none has changed, or on the first start. */
     static Optional<String> difference(Remembered last, UpOptions options, List<String> flags) {
         if (!last.exists()) {
             return Optional.empty();

@@ -64,7 +64,7 @@ class ManifestsTest {
                 .doesNotContainPattern("[^\r]\n");
         assertThat(
                         new ManifestWriter(manifests())
-                                .overruled(manifest, "etcd", line(next))
+                                .describeOverrides(manifest, "etcd", line(next))
                                 .orElseThrow())
                 .contains("--v=4 instead of --v=2")
                 .doesNotContain("--own", "--port");
@@ -134,7 +134,7 @@ class ManifestsTest {
         Files.createFile(file.resolveSibling("4913"));
         edit("--v=0", "--v=1\n    env: [{name: A, value: b}]");
         edit("  hostNetwork: true\n", "");
-        assertThat(new ManifestReview(manifests()).suspects(start("--v=0", "--port=2")))
+        assertThat(new ManifestReview(manifests()).recentEdits(start("--v=0", "--port=2")))
                 .containsExactly("--v=1 instead of --v=0");
         assertThat(warnings())
                 .satisfiesExactly(
