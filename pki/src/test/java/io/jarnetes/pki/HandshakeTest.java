@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -129,7 +130,8 @@ class HandshakeTest {
             socket.setSoTimeout(LIMIT_MILLIS);
             socket.startHandshake();
             return true;
-        } catch (SSLException e) {
+        } catch (SSLException | SocketException e) {
+            // A client that refuses the certificate may be gone before the server has sent all.
             return false;
         }
     }

@@ -94,6 +94,13 @@ class CertificatesTest {
                 endpoints, ClientTls.fromPem(ca, file(name + ".pem"), file(name + "-key.pem")));
     }
 
+    private void assertAccepted(TestCluster cluster, String name) {
+        try (EtcdClient client = client(cluster, file("ca.pem"), name)) {
+            assertThat(await(client.kv().get(A)).count()).isZero();
+        }
+    }
+
+    /** Gives up soon, so a busy machine can make the result false. */
     private boolean succeeds(TestCluster cluster, Path ca, String name) {
         try (EtcdClient client = client(cluster, ca, name)) {
             await(client.kv().withTimeout(java.time.Duration.ofSeconds(2)).get(A));
@@ -126,9 +133,11 @@ class CertificatesTest {
                 file("old-key.pem"));
         try (TestCluster cluster =
                 new TestCluster(dir, 1, "https", c -> c.withTls(tls(), tls())).startAll()) {
-            assertThat(succeeds(cluster, file("ca.pem"), "new")).isTrue();
+            assertAccepted(cluster, "new");
             assertThat(succeeds(cluster, file("ca.pem"), "old")).isFalse();
-            assertThat(cluster.log(0)).contains("certificate has expired or is not yet valid");
+            Eventually.until(
+                    "the log line about the rejected connection",
+                    () -> cluster.log(0).contains("certificate has expired or is not yet valid"));
         }
     }
 
@@ -183,7 +192,7 @@ class CertificatesTest {
                                         null, List.of(), List.of("admin.example"), false));
         try (TestCluster cluster =
                 new TestCluster(dir, 1, "https", c -> c.withTls(clients, tls())).startAll()) {
-            assertThat(succeeds(cluster, file("ca.pem"), "good")).isTrue();
+            assertAccepted(cluster, "good");
             assertThat(succeeds(cluster, file("ca.pem"), "bad")).isFalse();
             Eventually.until(
                     "the log line about the rejected connection",
@@ -305,7 +314,7 @@ class CertificatesTest {
                                         file("crl.pem"), List.of(), List.of(), false));
         try (TestCluster cluster =
                 new TestCluster(dir, 1, "https", c -> c.withTls(clients, tls())).startAll()) {
-            assertThat(succeeds(cluster, file("ca.pem"), "one")).isTrue();
+            assertAccepted(cluster, "one");
             X509Certificate one = Pem.certificates(file("one.pem")).getFirst();
             TestPki.revocations(file("crl.pem"), one.getSerialNumber());
             assertThat(succeeds(cluster, file("ca.pem"), "one")).isFalse();

@@ -257,8 +257,9 @@ class StorageLimitsTest {
             Eventually.until(
                     "no more than two segments",
                     () -> files(disk, member.resolve("wal"), ".wal").size() <= 2);
-            assertThat(files(disk, member.resolve("snap"), ".snap")).hasSizeBetween(1, 2);
             cluster.stop(0);
+            // A running member has a third file from saving a snapshot until its purge.
+            assertThat(files(disk, member.resolve("snap"), ".snap")).hasSizeBetween(1, 2);
             assertThat(Wal.validSnapshots(disk, member.resolve("wal"))).isNotEmpty();
             try (Db db = Db.open(disk, member.resolve("snap/db"), Options.DEFAULTS)) {
                 assertThat(db.check()).isEmpty();

@@ -181,8 +181,10 @@ class RemoteServerTest {
         if (bytes > 0) {
             Thread.ofVirtual()
                     .start(() -> {
-                        try {
-                            listener.accept().getOutputStream().write("HTTP/1.1 200".getBytes());
+                        try (Socket socket = listener.accept()) {
+                            socket.getOutputStream().write("HTTP/1.1 200".getBytes());
+                            // The garbage collector would close a socket that nobody holds.
+                            socket.getInputStream().readAllBytes();
                         } catch (IOException e) {
                             return;
                         }

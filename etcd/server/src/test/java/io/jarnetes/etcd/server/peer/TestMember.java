@@ -106,7 +106,8 @@ final class TestMember implements PeerRaft, AutoCloseable {
             }
         }
         transport.start();
-        raftThread.scheduleAtFixedRate(
+        // At a fixed rate, the ticks missed in a stall would come at once and start an election.
+        raftThread.scheduleWithFixedDelay(
                 () -> {
                     node.tick();
                     drive();
