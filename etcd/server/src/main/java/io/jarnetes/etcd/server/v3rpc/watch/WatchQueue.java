@@ -43,6 +43,12 @@ final class WatchQueue {
     private final Queue<WatchResponse> queue = new ConcurrentLinkedQueue<>();
     private final AtomicInteger size = new AtomicInteger();
 
+    /**
+     * Whether the session may still be encoding the last response that it took. Until then, even a
+     * client that never reads looks ready, and its backlog would get the memory kept for others.
+     */
+    private volatile boolean draining;
+
     WatchQueue(Share share, BooleanSupplier clientReads) {
         this.share = share;
         this.clientReads = clientReads;
@@ -78,7 +84,7 @@ final class WatchQueue {
 
     /** Whether a response would be sent at once. */
     boolean isIdle() {
-        return size.get() == 0 && clientReads.getAsBoolean();
+        return size.get() == 0 && !draining && clientReads.getAsBoolean();
     }
 
     /**
@@ -87,6 +93,7 @@ final class WatchQueue {
     @Nullable WatchResponse poll() {
         boolean crowd = size.get() >= CROWD;
         WatchResponse first = queue.poll();
+        draining = first != null;
         if (first == null) {
             return null;
         }

@@ -101,6 +101,16 @@ final class WatchQueueTest {
     }
 
     @Test
+    void aResponseBehindOneThatIsBeingSentCountsAsBacklog() {
+        budget.connect(_ -> {}).open(4 << 20);
+        offer(put(7, 1, 1 << 20));
+        assertThat(queue.poll()).isNotNull();
+        assertThat(queue.offer(put(7, 2, 1 << 20))).isFalse();
+        assertThat(queue.poll()).isNull();
+        assertThat(queue.offer(put(7, 2, 1 << 20))).isTrue();
+    }
+
+    @Test
     void aBacklogLeavesHalfOfTheMemoryToOthers() {
         offer(put(7, 1, 1 << 20), put(7, 2, 1 << 20), put(7, 3, 1 << 20));
         assertThat(queue.offer(put(7, 4, 1 << 20))).isFalse();
