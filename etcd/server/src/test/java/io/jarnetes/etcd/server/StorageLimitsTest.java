@@ -104,6 +104,8 @@ class StorageLimitsTest {
             assertThat(await(admin(client).alarms())).isEmpty();
             await(client.kv().put(A, new byte[VALUE_BYTES]));
             cluster.stop(0);
+            assertThat(cluster.log(0))
+                    .containsSubsequence("alarm raised", "NOSPACE", "alarm disarmed", "NOSPACE");
             cluster.start(0);
             assertThat(await(admin(client).alarms())).isEmpty();
             assertThat(await(client.kv().get(A)).count()).isEqualTo(1);

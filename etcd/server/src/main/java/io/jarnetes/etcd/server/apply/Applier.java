@@ -44,7 +44,7 @@ public final class Applier {
         this.confState = start.confState();
         this.madeChanges = start.madeChanges();
         this.authLog = new AuthLog(log);
-        this.requests = new RequestApplier(stores, quota, events, rules);
+        this.requests = new RequestApplier(stores, quota, events, rules, log);
         this.membership = new MembershipApplier(stores, events, log);
     }
 

@@ -1,6 +1,7 @@
 package io.jarnetes.etcd.server.apply;
 
 import com.google.protobuf.Message;
+import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.proto.etcdserverpb.AlarmMember;
 import io.jarnetes.etcd.proto.etcdserverpb.AlarmRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.AlarmResponse;
@@ -18,7 +19,6 @@ import io.jarnetes.etcd.proto.etcdserverpb.TxnRequest;
 import io.jarnetes.etcd.storage.alarm.AlarmStore.Alarm;
 import io.jarnetes.etcd.storage.alarm.AlarmStore.AlarmType;
 import io.jarnetes.etcd.storage.auth.AuthInfo;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,8 +34,10 @@ final class RequestApplier {
     private final AlarmGate gate;
     private final AuthGuard guard;
     private final AuthApplier auth;
+    private final Log log;
 
-    RequestApplier(Stores stores, Quota quota, ApplyEvents events, ApplyRules rules) {
+    RequestApplier(Stores stores, Quota quota, ApplyEvents events, ApplyRules rules, Log log) {
+        this.log = log;
         this.stores = stores;
         this.quota = quota;
         this.events = events;
@@ -204,17 +206,26 @@ final class RequestApplier {
                     boolean before = !stores.alarms().get(type).isEmpty();
                     Alarm alarm = stores.alarms().activate(request.getMemberID(), type);
                     gate.raised(type, before);
+                    if (!before) {
+                        logAlarm("alarm raised", alarm);
+                    }
                     response.addAlarms(message(alarm));
                 }
             }
             case DEACTIVATE -> {
-                List<Alarm> gone = stores.alarms().deactivate(request.getMemberID(), type);
-                gone.forEach(a -> gate.lowered(a.type()));
-                gone.forEach(a -> response.addAlarms(message(a)));
+                for (Alarm gone : stores.alarms().deactivate(request.getMemberID(), type)) {
+                    gate.lowered(gone.type());
+                    logAlarm("alarm disarmed", gone);
+                    response.addAlarms(message(gone));
+                }
             }
             case UNRECOGNIZED -> {}
         }
         return response.build();
+    }
+
+    private void logAlarm(String message, Alarm alarm) {
+        log.warn(message, "alarm", alarm.type(), "from", Long.toHexString(alarm.memberId()));
     }
 
     private static AlarmType type(AlarmRequest request) {
