@@ -39,6 +39,13 @@ public record PolicyRule(
         return Trees.items(role, "rules").stream().map(PolicyRule::of).toList();
     }
 
+    /** The single rights of this rule that none of the held rules grants. */
+    public List<PolicyRule> notCoveredBy(List<PolicyRule> held) {
+        return breakdown().stream()
+                .filter(part -> held.stream().noneMatch(rule -> rule.covers(part)))
+                .toList();
+    }
+
     public boolean allows(Attributes asked) {
         if (!has(verbs, asked.verb())) {
             return false;

@@ -27,10 +27,7 @@ record StoredRoles(Registry registry) {
 
         /** The single rights in these rules that the user doesn't have. */
         List<PolicyRule> lacking(List<PolicyRule> wanted) {
-            return wanted.stream()
-                    .flatMap(rule -> rule.breakdown().stream())
-                    .filter(part -> rules.stream().noneMatch(rule -> rule.covers(part)))
-                    .toList();
+            return wanted.stream().flatMap(rule -> rule.notCoveredBy(rules).stream()).toList();
         }
     }
 

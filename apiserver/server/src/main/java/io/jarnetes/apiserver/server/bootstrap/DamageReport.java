@@ -7,11 +7,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The damage that only the server knows of, for {@code jarnetes status}, which would otherwise have
- * to list every resource. It comes from the caches.
+ * to list every resource. The report is built from the watch caches.
  */
 record DamageReport(Storage storage, Seeder seeder, Hooks hooks, boolean rbac) {
 
-    /** For each resource. */
+    /** How many unreadable values are reported for each resource. */
     private static final int MOST_UNREADABLE = 20;
 
     ObjectNode tree() {

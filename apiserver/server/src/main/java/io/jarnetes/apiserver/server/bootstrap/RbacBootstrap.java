@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.bootstrap;
 
+import io.jarnetes.apiserver.server.authorization.PolicyRule;
 import io.jarnetes.apiserver.server.informers.Informer;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.DeleteOptions;
@@ -94,7 +95,18 @@ final class RbacBootstrap {
     private static boolean grantsAll(ObjectNode found, ObjectNode wanted) {
         String field = wanted.has("rules") ? "rules" : "subjects";
         return wanted.path("roleRef").equals(found.path("roleRef"))
-                && Trees.items(found, field).containsAll(Trees.items(wanted, field));
+                && missing(wanted, found, field).isEmpty();
+    }
+
+    /** The rules or subjects that the object lacks. A rule that a user has widened still counts. */
+    private static List<JsonNode> missing(ObjectNode wanted, ObjectNode found, String field) {
+        List<JsonNode> missing = new ArrayList<>(Trees.items(wanted, field));
+        missing.removeAll(Trees.items(found, field));
+        if (field.equals("rules")) {
+            missing.removeIf(
+                    rule -> PolicyRule.of(rule).notCoveredBy(PolicyRule.rulesOf(found)).isEmpty());
+        }
+        return missing;
     }
 
     private static boolean protectedFromUpdate(ObjectNode found) {
@@ -161,13 +173,7 @@ final class RbacBootstrap {
     }
 
     private static void addMissing(ObjectNode wanted, ObjectNode result, String field) {
-        List<JsonNode> missing = new ArrayList<>();
-        List<JsonNode> present = Trees.items(result, field);
-        for (JsonNode item : Trees.items(wanted, field)) {
-            if (!present.contains(item)) {
-                missing.add(item);
-            }
-        }
+        List<JsonNode> missing = missing(wanted, result, field);
         if (!missing.isEmpty()) {
             ArrayNode array = Trees.children(result, field);
             missing.forEach(array::add);
