@@ -71,7 +71,7 @@ public final class KubeApiserver implements Program {
         EtcdConnector connector =
                 (members, loops) -> {
                     EtcdConnection connection = EtcdConnector.overGrpc(members, loops);
-                    // The others are those of --etcd-servers-overrides.
+                    // Connections for --etcd-servers-overrides keep their own endpoints.
                     return members.equals(config.etcd()) ? connected(connection) : connection;
                 };
         return ApiServer.start(config, connector, invocation.time(), tap, log, invocation.stop());

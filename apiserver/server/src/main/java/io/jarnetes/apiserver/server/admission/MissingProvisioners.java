@@ -40,7 +40,7 @@ record MissingProvisioners(Listers listers) {
                                 .formatted(Trees.name(storageClass), provisioner, CURE));
     }
 
-    /** For a PVC, or the template of one. */
+    /** Checks a PVC, or the template of one. */
     Optional<String> claim(ObjectNode object) {
         PersistentVolumeClaim claim = new PersistentVolumeClaim(KubeObject.of(object));
         String name = claim.className();

@@ -15,7 +15,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The part of {@link MissingAddons} for operators and other controllers in simulated Pods, which
  * look ready and do nothing. They are recognised by their names, or by their permission to watch
- * custom resources. That takes lists, so only objects from kubectl and Helm are looked at.
+ * custom resources. Finding them means listing roles and workloads, so only writes by kubectl and
+ * Helm are checked.
  */
 record SimulatedOperators(Listers listers) {
 
@@ -94,7 +95,7 @@ record SimulatedOperators(Listers listers) {
     }
 
     private boolean watchesCustomResources(String namespace, String account) {
-        // Its CRDs may come later, so this goes by the names of the groups.
+        // The operator's CRDs may not exist yet, so only the API groups' names count.
         return !account.isEmpty()
                 && !account.equals("default")
                 && watchRules(grants(), namespace, account)
@@ -138,7 +139,7 @@ record SimulatedOperators(Listers listers) {
                 : listers.find(RBAC, "clusterroles", "", name);
     }
 
-    /** A rule for all groups doesn't show what its holder looks after. */
+    /** Wildcard groups don't count, because they don't show which resources an operator manages. */
     private static boolean covers(JsonNode rule, String group, String resource) {
         return Trees.texts(rule, "apiGroups").contains(group)
                 && allows(rule, "resources", resource);

@@ -18,7 +18,7 @@ import java.util.Optional;
 @Singleton
 public final class HealthPaths {
 
-    /** Not upstream's. The default policy allows it only to administrators. */
+    /** Upstream has no such path. The default policy allows it only to administrators. */
     public static final String DAMAGE = "/debug/damage";
 
     private final ApiServerConfig config;

@@ -72,7 +72,9 @@ public final class Endpoints implements AutoCloseable {
         this.deadlines = new Deadlines(loop, waiting);
     }
 
-    /** Gives new calls to these members. Open calls and the connections of known ones go on. */
+    /**
+     * Sends new calls to these members. Open calls continue, and existing connections are reused.
+     */
     public void use(List<URI> urls) {
         if (urls.isEmpty()) {
             throw new IllegalArgumentException("a client needs at least one endpoint");

@@ -24,7 +24,7 @@ public final class StoreProbe implements AutoCloseable {
     private final Duration limit;
 
     /**
-     * @param limit for each call
+     * @param limit the timeout of each call
      */
     public StoreProbe(ClientConfig config, Duration limit) {
         this.client =

@@ -23,7 +23,7 @@ public final class ProviderChain implements Transformer {
         this.ciphers = List.copyOf(ciphers);
     }
 
-    /** One key alone; empty if the provider takes no such key. */
+    /** A chain with only this key; empty if the provider takes no such key. */
     public static Optional<Transformer> of(String provider, String keyName, byte[] secret) {
         boolean fits =
                 provider.equals("secretbox")
