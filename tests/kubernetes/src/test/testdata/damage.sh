@@ -63,12 +63,20 @@ expire() {
       -set_serial 7 -days -1 -out "$D/expired" && mv "$D/expired" "$D/pki/$1.crt"
 }
 
-# Waits for the last write of a first start, which gives the administrator an RSA key.
+# Succeeds after the last write of a first start, which gives the administrator an RSA key.
 pki_settled() {
-  for _ in {1..300}; do
-    grep -qE 'client-key-data: .{1000}' "$D/pki/admin.kubeconfig" && return
-    sleep 0.2
-  done
+  grep -qE 'client-key-data: .{1000}' "$D/pki/admin.kubeconfig"
+}
+
+# mark N: writes a key through etcd-N, so that this member is sure to have it. The keys after it
+# hide it from the check at a member's start, which compares only the oldest and newest writes.
+mark() {
+  { printf '\nput mark marked-value\n' && printf 'put after%s x\n' {1..100} && printf '\n\n'; } |
+    ETCDCTL_ENDPOINTS=$(cut -d, -f"$1" <<< "$ETCDCTL_ENDPOINTS") etcdctl txn > /dev/null
+}
+
+is_marked() {
+  etcdctl get mark | grep marked-value
 }
 
 # encrypt RESOURCES PROVIDER KEY_NAME: leaves this one key, without identity

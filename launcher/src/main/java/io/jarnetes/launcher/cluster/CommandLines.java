@@ -85,7 +85,7 @@ public final class CommandLines {
             return new Line(component, program, otherArgs, env);
         }
 
-        /** Whether {@code --static-pods} makes it a Pod. */
+        /** Whether {@code --static-pods} runs this component as a static Pod. */
         public boolean hasManifest() {
             return ComponentOptions.PROGRAMS.contains(program);
         }
@@ -100,7 +100,12 @@ public final class CommandLines {
     }
 
     /** A member of etcd. Its client URL is for programs on this machine. */
-    public record Member(String name, Path folder, String clientUrl, String peerUrl) {}
+    public record Member(String name, Path folder, String clientUrl, String peerUrl) {
+        /** The subfolder that belongs to etcd. A manifest's folder may hold other files too. */
+        public Path files() {
+            return folder.resolve("member");
+        }
+    }
 
     /** etcd's members. They can change while the cluster runs, and their names may have gaps. */
     public List<Member> members() {
@@ -128,11 +133,16 @@ public final class CommandLines {
         return slot(name).filter(slot -> slot.role() == MemberSlot.Role.LEARNER).isPresent();
     }
 
+    /** The names of the members that aren't learners. */
+    public List<String> voters() {
+        return members().stream().map(Member::name).filter(name -> !isLearner(name)).toList();
+    }
+
     public Ports ports() {
         return ports;
     }
 
-    /** Builds all later lines for these members. */
+    /** Sets the members for which command lines are built from now on. */
     public synchronized void use(List<MemberSlot> members) {
         ports = ports.withMembers(members);
     }
@@ -174,7 +184,7 @@ public final class CommandLines {
         return lines;
     }
 
-    /** The numbered nodes, and that of the static Pods. */
+    /** The nodes node-N, and with static Pods also the control plane's node. */
     public List<String> simulatedNodes() {
         List<String> names = new ArrayList<>(nodeNames());
         if (staticPods) {

@@ -16,7 +16,7 @@ public record ComponentHealth(
         String version,
         String address) {
 
-    /** Its name for {@code member} and {@code logs}. */
+    /** The name by which {@code jarnetes member} and {@code jarnetes logs} know this component. */
     public String component() {
         return name.equals(HealthCheck.NODES) ? Switches.NODES : name;
     }

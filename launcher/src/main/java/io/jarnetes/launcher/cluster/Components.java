@@ -2,6 +2,7 @@ package io.jarnetes.launcher.cluster;
 
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
+import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import java.time.Duration;
@@ -21,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 public final class Components implements AutoCloseable {
 
     private static final String API_SERVER = "kube-apiserver";
-    private static final String MEMBER = "etcd-";
     private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
     private static final Duration LOOK = Duration.ofMillis(100);
 
@@ -168,7 +168,7 @@ public final class Components implements AutoCloseable {
     public boolean anyMemberRuns() {
         return statuses().stream()
                 .anyMatch(status ->
-                        status.name().startsWith(MEMBER) && status.state() == State.RUNNING);
+                        MemberSlot.isName(status.name()) && status.state() == State.RUNNING);
     }
 
     /** The components that wait for their restart, except members: etcd only needs a majority. */
@@ -176,7 +176,7 @@ public final class Components implements AutoCloseable {
         return statuses().stream()
                 .filter(status -> status.state() == State.WAITING)
                 .map(ComponentStatus::name)
-                .filter(name -> !name.startsWith(MEMBER))
+                .filter(name -> !MemberSlot.isName(name))
                 .toList();
     }
 
@@ -198,7 +198,7 @@ public final class Components implements AutoCloseable {
         }
     }
 
-    /** The last error in the log of a running component whose name begins like this. */
+    /** The last logged error of a running component whose name has this prefix. */
     public Optional<String> lastError(String prefix) {
         return all.stream()
                 .filter(each -> each.name().startsWith(prefix))
@@ -259,9 +259,9 @@ public final class Components implements AutoCloseable {
      */
     private boolean stopInOrder(List<Supervised> chosen) {
         chosen.forEach(Supervised::retire);
-        boolean ended = stop(chosen, name -> !name.startsWith(MEMBER) && !name.equals(API_SERVER));
+        boolean ended = stop(chosen, name -> !MemberSlot.isName(name) && !name.equals(API_SERVER));
         ended &= stop(chosen, name -> name.equals(API_SERVER));
-        ended &= stop(chosen, name -> name.startsWith(MEMBER));
+        ended &= stop(chosen, MemberSlot::isName);
         return ended;
     }
 

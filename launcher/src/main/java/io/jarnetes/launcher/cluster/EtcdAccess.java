@@ -11,6 +11,7 @@ import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,20 +32,29 @@ public record EtcdAccess(ClientConfig etcd, @Nullable Path encryption) {
     public static EtcdAccess of(Path dir, Duration timeout) {
         Remembered remembered = Remembered.read(dir);
         CommandLines lines = CommandLines.ofLastStart(dir, remembered);
-        Path pki = lines.pki();
+        Path pki = remembered.insecureEtcd() ? null : lines.pki();
+        Duration limit = timeout.isZero() ? Load.stretch(LOCAL_ANSWER_LIMIT) : timeout;
+        return new EtcdAccess(
+                config(lines.etcdEndpoints(), pki, "etcd/healthcheck-client", limit),
+                remembered.encryptionConfig());
+    }
+
+    /**
+     * @param pki null if etcd speaks plain HTTP
+     * @param client the name of the certificate and key in {@code pki}
+     */
+    static ClientConfig config(
+            List<String> urls, @Nullable Path pki, String client, Duration limit) {
         Security security =
-                remembered.insecureEtcd()
+                pki == null
                         ? null
                         : new Security(
-                                pki.resolve("etcd/healthcheck-client.crt").toString(),
-                                pki.resolve("etcd/healthcheck-client.key").toString(),
+                                pki.resolve(client + ".crt").toString(),
+                                pki.resolve(client + ".key").toString(),
                                 pki.resolve("etcd/ca.crt").toString(),
                                 false,
                                 "");
-        Duration limit = timeout.isZero() ? Load.stretch(LOCAL_ANSWER_LIMIT) : timeout;
-        return new EtcdAccess(
-                new ClientConfig(lines.etcdEndpoints(), limit, limit, limit, 0, 0, security, null),
-                remembered.encryptionConfig());
+        return new ClientConfig(urls, limit, limit, limit, 0, 0, security, null);
     }
 
     public StoredValues values() {

@@ -42,7 +42,7 @@ public final class EtcdMembers implements AutoCloseable {
         return probes.computeIfAbsent(name, _ -> new MemberProbe(name, tap));
     }
 
-    /** For a removed member that has ended: the next one of this name begins without faults. */
+    /** Forgets a removed member, so that the next member of this name starts without faults. */
     public void forget(String name) {
         probes.remove(name);
     }

@@ -24,8 +24,8 @@ public final class HealthCheck {
     private static final String NONE = "-";
     private static final String VERSION = "/version";
 
-    /** Together a little longer than the two seconds between renewals. */
-    private static final int LEASE_LOOKS = 10;
+    /** These polls take a little longer than the two seconds between renewals of a Lease. */
+    private static final int LEASE_POLLS = 10;
 
     private static final long LEASE_PAUSE_NANOS = 250_000_000;
 
@@ -111,7 +111,7 @@ public final class HealthCheck {
                 name.equals("kube-scheduler")
                         ? options.schedulerPort()
                         : options.controllerManagerPort();
-        // In another container, only its lease can tell.
+        // The component's port can't be reached from another container, so rely on its Lease.
         boolean elsewhere = survey.elsewhere();
         String url = elsewhere ? NONE : "https://127.0.0.1:" + port;
         if (!elsewhere) {
@@ -145,7 +145,7 @@ public final class HealthCheck {
         for (int i = 0;
                 !watched.renewed(LeaderLease.of(answer), now.minusSeconds(seconds), to);
                 i++) {
-            if (i == LEASE_LOOKS || !answer.ok()) {
+            if (i == LEASE_POLLS || !answer.ok()) {
                 return false;
             }
             LockSupport.parkNanos(LEASE_PAUSE_NANOS);

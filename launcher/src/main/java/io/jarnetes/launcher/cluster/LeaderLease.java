@@ -33,8 +33,8 @@ public final class LeaderLease {
     }
 
     /**
-     * Whether our component has renewed it between two times, or since the first call. The latter
-     * also works if its clock differs from the caller's, or was put back.
+     * Whether our component has renewed the Lease between these times, or since the first call. The
+     * second test also works if the clocks differ, or one was put back.
      */
     boolean renewed(Lease lease, Instant from, Instant to) {
         if (!lease.holder().equals(identity)) {

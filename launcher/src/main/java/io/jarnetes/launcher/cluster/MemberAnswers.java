@@ -8,11 +8,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one member of etcd says of itself and of its cluster.
+ * One etcd member's answers about its health and its cluster.
  *
- * @param probe for further questions; null if it doesn't answer
- * @param status of Maintenance.Status
- * @param list of Cluster.MemberList, which needs no quorum, but which learners refuse
+ * @param probe for further requests; null if the member doesn't answer
+ * @param status the response of Maintenance.Status
+ * @param list the response of Cluster.MemberList, which needs no quorum, but which learners refuse
  */
 public record MemberAnswers(
         CommandLines.Member member,
@@ -44,14 +44,14 @@ public record MemberAnswers(
                 new ComponentHealth(
                         member.name(),
                         health.ok(),
-                        words(health, status),
+                        healthText(health, status),
                         leads ? "yes" : "no",
                         version.json().path("etcdserver").asString("-"),
                         member.clientUrl());
         return new MemberAnswers(member, row, probe, status, list);
     }
 
-    private static String words(Answer health, Answer status) {
+    private static String healthText(Answer health, Answer status) {
         if (health.ok()) {
             return Trees.flag(status.json(), "isLearner") ? "learner" : HealthCheck.OK;
         }
@@ -74,7 +74,7 @@ public record MemberAnswers(
         return Trees.text(status.json(), "header", "member_id");
     }
 
-    /** In decimal; empty if it hasn't told. */
+    /** The member's ID in decimal; empty if it hasn't answered. */
     public String id() {
         return id(status);
     }

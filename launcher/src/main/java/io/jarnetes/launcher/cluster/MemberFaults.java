@@ -97,7 +97,7 @@ public final class MemberFaults implements Probe {
 
     /** A restore ends all faults. */
     synchronized void restore(String staged) {
-        // Recorded first, or the wait for readiness would take the old faults for causes.
+        // Update the fault file first, or the wait for readiness would report the old faults.
         change(members::liftFaults);
         change(() -> restore.accept(staged));
     }
@@ -150,7 +150,7 @@ public final class MemberFaults implements Probe {
                     "there is no member \"%s\"%s; the members are %s"
                             .formatted(
                                     name,
-                                    name.startsWith("etcd-")
+                                    MemberSlot.isName(name)
                                             ? ""
                                             : ", and other components only stop and start",
                                     String.join(", ", names)));

@@ -3,6 +3,7 @@ package io.jarnetes.launcher.cluster;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.directory.ExtraArgs;
+import io.jarnetes.launcher.directory.MemberSlot;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -45,7 +46,7 @@ public final class RestartPolicy {
      * new start can correct those flags.
      */
     public static boolean blamesFlags(UpOptions options, String component, String reason) {
-        String program = component.startsWith("etcd-") ? "etcd" : component;
+        String program = MemberSlot.isName(component) ? "etcd" : component;
         if (options.components().args(program).isEmpty()) {
             return false;
         }

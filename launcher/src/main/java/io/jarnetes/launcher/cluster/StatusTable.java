@@ -2,6 +2,7 @@ package io.jarnetes.launcher.cluster;
 
 import io.jarnetes.base.output.Columns;
 import io.jarnetes.launcher.ComponentStatus;
+import io.jarnetes.launcher.directory.MemberSlot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,10 +33,10 @@ public final class StatusTable {
             rows.add(row);
         }
         for (ComponentStatus status : statuses) {
-            // Nobody asks a member that has left etcd's cluster.
+            // A removed member isn't probed, so it has no row yet.
             if (status.state() == ComponentStatus.State.REMOVED && !has(status.name())) {
                 int members =
-                        (int) rows.stream().filter(row -> row.name().startsWith("etcd-")).count();
+                        (int) rows.stream().filter(row -> MemberSlot.isName(row.name())).count();
                 rows.add(
                         members,
                         new ComponentHealth(status.name(), true, "removed", "-", "-", "-"));
@@ -87,7 +88,7 @@ public final class StatusTable {
      * gets a row of its own.
      */
     public void fault(String member, String words) {
-        if (!has(member) && !member.startsWith("etcd-")) {
+        if (!has(member) && !MemberSlot.isName(member)) {
             rows.add(new ComponentHealth(member, false, words, "-", "-", "-"));
         }
     }
@@ -95,7 +96,7 @@ public final class StatusTable {
     /** Marks the members that call themselves healthy, although they aren't one cluster. */
     public void split() {
         rows.replaceAll(row ->
-                row.name().startsWith("etcd-") && !row.version().equals("-")
+                MemberSlot.isName(row.name()) && !row.version().equals("-")
                         ? new ComponentHealth(
                                 row.name(),
                                 false,

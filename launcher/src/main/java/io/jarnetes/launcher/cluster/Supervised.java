@@ -76,7 +76,7 @@ final class Supervised {
         return status.state() == State.RUNNING || run == null;
     }
 
-    /** Like {@link #start}, but a run that can't begin is a failure of this component alone. */
+    /** Like {@link #start}, but marks the component as failed instead of throwing. */
     synchronized void startOrFail() {
         try {
             start();

@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.cluster;
 
 import io.jarnetes.base.Load;
+import io.jarnetes.etcd.ctl.client.StoreProbe;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Node;
@@ -48,7 +49,7 @@ public final class Survey implements AutoCloseable {
     private final Map<String, CompletableFuture<Answer>> answers = new ConcurrentHashMap<>();
     private final @Nullable ApiProbe api;
 
-    /** Begins to ask etcd's members. */
+    /** Sends the requests to etcd's members, without waiting for their answers. */
     public Survey(Path dir, Remembered remembered) {
         this.remembered = remembered;
         this.options = Manifests.followed(remembered.lastStart());
@@ -60,7 +61,9 @@ public final class Survey implements AutoCloseable {
         this.api = open(null);
     }
 
-    /** A probe of a member, or else of the API server; null if its certificates can't be used. */
+    /**
+     * Opens a probe of a member, or of the API server for null. Returns null for bad certificates.
+     */
     private @Nullable ApiProbe open(CommandLines.@Nullable Member member) {
         try {
             ApiProbe probe =
@@ -75,7 +78,7 @@ public final class Survey implements AutoCloseable {
         }
     }
 
-    /** Runs work that mostly waits on a thread of its own. */
+    /** Runs blocking work on a virtual thread. */
     public static <T> CompletableFuture<T> aside(Supplier<T> work) {
         return CompletableFuture.supplyAsync(work, Thread::startVirtualThread);
     }
@@ -112,6 +115,13 @@ public final class Survey implements AutoCloseable {
         return results(members);
     }
 
+    /** Connects to one member over gRPC, with the API server's certificate. */
+    public StoreProbe connect(MemberAnswers member) {
+        List<String> urls = List.of(member.member().clientUrl());
+        Path keys = options.insecureEtcd() ? null : lines.pki();
+        return new StoreProbe(EtcdAccess.config(urls, keys, "apiserver-etcd-client", limit), limit);
+    }
+
     /** The Nodes by name; empty if they can't be listed. */
     public Map<String, Node> nodes() {
         Map<String, Node> nodes = new LinkedHashMap<>();
@@ -121,7 +131,7 @@ public final class Survey implements AutoCloseable {
         return nodes;
     }
 
-    /** For each answer. */
+    /** The time limit for each request. */
     public Duration limit() {
         return limit;
     }
@@ -134,7 +144,7 @@ public final class Survey implements AutoCloseable {
         return lines;
     }
 
-    /** The name in which our components hold their Leases. */
+    /** The holder identity in our components' Leases. */
     public String identity() {
         return remembered.identity();
     }

@@ -23,9 +23,9 @@ public final class Switches {
     public interface NewMembers {
 
         /**
-         * Makes sure that this name is a member's, and a component's.
+         * Registers an added member as a component of this name, unless the name is in use.
          *
-         * @throws UserException if no member can start under it
+         * @throws UserException if no member can start under this name
          */
         void admit(String name);
 

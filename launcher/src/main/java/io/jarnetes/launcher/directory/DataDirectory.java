@@ -133,7 +133,7 @@ public final class DataDirectory implements AutoCloseable {
             checkSpace(options.members());
             return;
         }
-        // A container's command keeps the flags of the first start, whatever has changed since.
+        // Accept the original values too, because a container restarts with its original flags.
         List<Integer> peers =
                 slots().stream().filter(MemberSlot::isMember).map(MemberSlot::peerPort).toList();
         int members = peers.isEmpty() ? remembered.members() : peers.size();
@@ -228,7 +228,9 @@ public final class DataDirectory implements AutoCloseable {
         remembered.adopt(identity, nodes);
     }
 
-    /** Has {@link #remember} record the flags of this start, for the next one to compare. */
+    /**
+     * Sets the flags that {@link #remember} records, so that the next start can compare its own.
+     */
     public void startsWith(List<String> flags) {
         remembered.setFlags(flags);
     }
@@ -257,7 +259,9 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Writes the variables again, or for the first time, without changing whether it is ready. */
+    /**
+     * Writes the variables to jarnetes.env if the cluster is ready, or else to jarnetes.unready.
+     */
     public synchronized void writeEnv(String text) {
         Path file = ready ? envFile(dir) : unreadyEnvFile(dir);
         try {
@@ -267,7 +271,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Like {@link #writeEnv}, but only if commands have been given the variables already. */
+    /** Like {@link #writeEnv}, but does nothing if the variables haven't been written yet. */
     public synchronized void updateEnv(String text) {
         if (ready || Files.exists(unreadyEnvFile(dir))) {
             writeEnv(text);

@@ -104,7 +104,7 @@ public record MemberData(
         return read(String.valueOf(folder.getFileName()), folder);
     }
 
-    /** The same, for a folder that may have another name than its member. */
+    /** Like {@link #read(Path)}, for a folder that isn't named after its member. */
     public static Optional<MemberData> read(String name, Path folder) {
         if (!Files.exists(database(folder))) {
             return Optional.empty();
@@ -163,7 +163,7 @@ public record MemberData(
                 : 0;
     }
 
-    /** The list of the member that has applied most. */
+    /** The member list with the highest applied index. */
     public static MemberList newestList(List<MemberData> all) {
         return all.stream()
                 .map(MemberData::list)

@@ -29,13 +29,16 @@ public final class MemberFile {
      *
      * @param name the name under which the commands start it
      */
-    public record Advice(long id, String name, String cause, List<String> commands) {
+    public record Advice(String name, boolean learner, String cause, List<String> commands) {
 
         public String sentence() {
             return cause + "; run `" + String.join("`, then `", commands) + "`";
         }
 
-        /** For a new member, whose folder must be empty. */
+        /**
+         * Adds a command that deletes old data in the folder, because a new member must start
+         * empty.
+         */
         public Advice clearing(Path folder) {
             if (!MemberData.hasFiles(folder)) {
                 return this;
@@ -43,7 +46,10 @@ public final class MemberFile {
             List<String> all = new ArrayList<>(commands);
             all.addFirst(ShellSyntax.current().remove(folder));
             return new Advice(
-                    id, name, cause + ", and " + folder + " still has an old member's data", all);
+                    name,
+                    learner,
+                    cause + ", and " + folder + " still has an old member's data",
+                    all);
         }
     }
 
@@ -96,19 +102,24 @@ public final class MemberFile {
                         .collect(Collectors.joining()));
     }
 
-    /** A restarted member without a quorum serves no clients, so etcd can't be asked for these. */
+    /** The members that were added but not started. Without a quorum, etcd may not list them. */
     public static List<Advice> unstarted(Path dir) {
         return lines(dir.resolve(UNSTARTED)).stream()
-                .filter(line -> line.matches("[0-9a-f]{1,16}\tetcd-[0-9]+\t.+\t.+"))
+                .filter(line -> line.matches("etcd-[0-9]+\t(true|false)\t.+\t.+"))
                 .map(line -> List.of(line.split("\t", -1)))
                 .map(fields ->
                         new Advice(
-                                Long.parseUnsignedLong(fields.get(0), 16),
-                                fields.get(1),
+                                fields.get(0),
+                                Boolean.parseBoolean(fields.get(1)),
                                 fields.get(2),
                                 fields.subList(3, fields.size())))
                 .map(advice -> advice.clearing(dir.resolve(advice.name())))
                 .toList();
+    }
+
+    /** An added voter counts for the quorum even before it starts. */
+    public static long unstartedVoters(Path dir) {
+        return unstarted(dir).stream().filter(advice -> !advice.learner()).count();
     }
 
     public static void writeUnstarted(Path dir, List<Advice> all) throws IOException {
@@ -120,10 +131,10 @@ public final class MemberFile {
                 dir.resolve(UNSTARTED),
                 all.stream()
                         .map(each ->
-                                "%x\t%s\t%s\t%s\n"
+                                "%s\t%s\t%s\t%s\n"
                                         .formatted(
-                                                each.id(),
                                                 each.name(),
+                                                each.learner(),
                                                 each.cause(),
                                                 String.join("\t", each.commands())))
                         .collect(Collectors.joining()));

@@ -11,8 +11,13 @@ import java.util.Set;
  */
 public record MemberList(long clusterId, long index, List<Member> members, Set<Long> removed) {
 
-    /** Before a cluster's first start. */
+    /** The list before a cluster's first start. */
     public static final MemberList NONE = new MemberList(0, 0, List.of(), Set.of());
+
+    /** Whether {@code count} of the voters are enough to elect a leader and commit writes. */
+    public static boolean isQuorum(long count, long voters) {
+        return 2 * count > voters;
+    }
 
     public boolean isEmpty() {
         return members.isEmpty();

@@ -45,7 +45,7 @@ public record Ports(int apiserver, List<MemberSlot> members, int controllerManag
      * The client ports for a member that was added, best first. The usual ones are those that a
      * lab's tools shell forwards.
      *
-     * @param before the port that this name has had; 0 for none
+     * @param before the previous client port of this name; 0 for none
      */
     public static List<Integer> clientPortsFor(UpOptions options, int number, int before) {
         List<Integer> known = new ArrayList<>(options.etcdClientPorts());
@@ -204,7 +204,8 @@ public record Ports(int apiserver, List<MemberSlot> members, int controllerManag
                 boolean added =
                         !options.etcdClientPorts().isEmpty()
                                 && slot.number() > options.etcdClientPorts().size();
-                // `member add` may have made the flag's port a peer port, which can't move.
+                // `member add` may have taken the requested client port as a peer port, which is
+                // fixed.
                 if (added || (taken.contains(client) && MemberFile.exists(options.dataDir()))) {
                     client =
                             check && slot.isMember()

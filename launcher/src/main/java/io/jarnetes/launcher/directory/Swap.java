@@ -27,9 +27,7 @@ public final class Swap {
     public static final String KEYS = "encryption-config.yaml";
     public static final String OLD = "before-revision-";
 
-    /**
-     * Ends the name of an empty file in {@link #NEW}, for a folder that leaves without a successor.
-     */
+    /** The suffix of a marker file in {@link #NEW}: that folder is moved away and not replaced. */
     public static final String GONE = ".gone";
 
     /** How many restores keep the data that they have replaced. */

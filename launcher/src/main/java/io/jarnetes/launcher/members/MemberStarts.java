@@ -12,13 +12,17 @@ import io.jarnetes.launcher.cluster.CommandLines.Line;
 import io.jarnetes.launcher.cluster.Components;
 import io.jarnetes.launcher.cluster.EtcdMembers;
 import io.jarnetes.launcher.cluster.Switches;
+import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.FaultFile;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.MemberList;
 import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.directory.Swap;
+import io.jarnetes.launcher.snapshot.OneCluster;
+import io.jarnetes.launcher.status.Cures;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,12 +37,10 @@ import org.jspecify.annotations.Nullable;
 /** Starts, retires and restarts the members of a running control plane as etcd's list changes. */
 public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
 
-    /**
-     * A removed or moved member must first answer its client, and tell the others of the commit.
-     */
+    /** Time for a removed or moved member to answer its client and announce the commit. */
     private static final Duration GRACE = Duration.ofSeconds(2);
 
-    private static final Duration LOOK = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private final Path dir;
     private final CommandLines lines;
@@ -51,7 +53,7 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
     /** The running members that can tell a joining one about the cluster. */
     private final Set<String> answering = ConcurrentHashMap.newKeySet();
 
-    /** Every {@code --etcd-servers} that we have chosen, to tell them from the user's own. */
+    /** The {@code --etcd-servers} flags that {@code up} has generated. Any other is the user's. */
     private final Set<String> ourServers = ConcurrentHashMap.newKeySet();
 
     private @Nullable KubeApiserver apiserver;
@@ -79,11 +81,16 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
         ourServers.add(lines.etcdServersFlag());
     }
 
-    /** Reads the members' folders before anything starts. A refusal is kept for their launch. */
+    /** Reads the members' folders before anything starts. An error is thrown when they launch. */
     public void load() {
         try {
             membership.load();
             membership.admitReplacements();
+            if (!OneCluster.hasData(dir) && hasRunBefore()) {
+                notices.accept(
+                        "no member of etcd has data, so this is a new, empty cluster; `%s` shows backups"
+                                .formatted(new Cures(dir).jarnetes("snapshot", "list")));
+            }
         } catch (UserException e) {
             refusal = Sentence.of(e);
         }
@@ -98,10 +105,14 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
         following = true;
     }
 
+    private boolean hasRunBefore() {
+        return Files.exists(DataDirectory.logs(dir).resolve("kube-apiserver.log"));
+    }
+
     @Override
     public synchronized void admit(String name) {
         if (!lines.isMember(name)) {
-            // The member before may still have the ports.
+            // The previous member of this name may still hold the ports.
             retire(name);
             if (!components.anyMemberRuns()) {
                 membership.load();
@@ -121,7 +132,7 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
     /**
      * The program for a member's next run. The user may have replaced its data since the last one.
      *
-     * @throws UserException if it mustn't run
+     * @throws UserException if the member must not start
      */
     public Program program(String name) {
         members.register(name);
@@ -165,7 +176,7 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
                     if (invocation.stop().isDone()) {
                         return 0;
                     }
-                    Thread.sleep(LOOK);
+                    Thread.sleep(POLL_INTERVAL);
                 }
                 return etcd.run(invocation);
             } finally {
@@ -177,20 +188,20 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
         }
     }
 
-    /** Sees every program just before its run, and returns the line to run it with. */
+    /** Called just before any program runs. Returns the command line to run it with. */
     public Line launching(Line line, Program program) {
         if (program instanceof KubeApiserver server) {
             synchronized (membership) {
                 apiserver = line.args().stream().anyMatch(ourServers::contains) ? server : null;
                 if (!line.args().contains(lines.etcdServersFlag())) {
-                    tellApiserver();
+                    updateApiserver();
                 }
             }
         }
         if (!(program instanceof Run run)) {
             return line;
         }
-        // A member with data ignores both flags, and the last of two equal flags counts.
+        // A member with data ignores both flags. If a flag is repeated, the last value wins.
         List<String> args = new ArrayList<>(line.args());
         if (run.joins) {
             args.add("--initial-cluster=" + membership.initialCluster());
@@ -215,27 +226,27 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
                 membership.follow(list);
             } catch (UserException e) {
                 // An exception would end the member.
-                cannotFollow(e);
+                warn(e);
             }
         }
     }
 
-    private void cannotFollow(Exception e) {
+    private void warn(Exception e) {
         if (following) {
-            notices.accept("a change of etcd's members wasn't followed: " + Sentence.of(e));
+            notices.accept("`up` couldn't follow a change of etcd's members: " + Sentence.of(e));
         }
     }
 
     private void changed() {
         ourServers.add(lines.etcdServersFlag());
         if (following) {
-            tellApiserver();
+            updateApiserver();
             Thread.ofPlatform().name("members").daemon().start(this::settle);
             onEndpoints.run();
         }
     }
 
-    private void tellApiserver() {
+    private void updateApiserver() {
         if (apiserver != null && !lines.etcdEndpoints().isEmpty()) {
             apiserver.useEtcd(lines.etcdEndpoints());
         }
@@ -252,12 +263,12 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
             Thread.sleep(GRACE);
             slots.forEach(this::settle);
         } catch (InterruptedException | UserException e) {
-            cannotFollow(e);
+            warn(e);
         }
     }
 
     private synchronized void settle(MemberSlot slot) {
-        // A later change of this slot has a thread of its own.
+        // If the slot has changed again, another thread handles that change.
         if (!following || !lines.ports().members().contains(slot)) {
             return;
         }
@@ -274,7 +285,7 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
                 .anyMatch(status -> status.name().equals(name) && status.state() == State.RUNNING);
     }
 
-    /** A member that is cut off or stopped never hears of its removal. Its faults go with it. */
+    /** Stops a removed member and clears its faults. If it is cut off, it won't stop by itself. */
     private void retire(String name) {
         components.remove(name);
         members.forget(name);
@@ -284,11 +295,11 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
                 FaultFile.write(dir, faults);
             }
         } catch (IOException e) {
-            cannotFollow(e);
+            warn(e);
         }
     }
 
-    /** Afterwards, no change writes the variables or starts anything. */
+    /** Stops following etcd: later changes neither rewrite jarnetes.env nor start a member. */
     @Override
     public void close() {
         synchronized (membership) {

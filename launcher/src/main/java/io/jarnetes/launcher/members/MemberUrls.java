@@ -21,7 +21,7 @@ record MemberUrls(UpOptions options, CommandLines lines) {
         return options.insecureEtcd() ? "http" : "https";
     }
 
-    /** The port of its peer URL; 0 if that has another form than those of {@code up}. */
+    /** The port of a member's peer URL; 0 if {@code up} can't listen at such a URL. */
     int peerPort(Member member) {
         Matcher url = LOOPBACK.matcher(String.join(",", member.peerUrls()));
         return url.matches() && url.group(1).equals(scheme()) ? Integer.parseInt(url.group(2)) : 0;
@@ -67,7 +67,7 @@ record MemberUrls(UpOptions options, CommandLines lines) {
 
     /** A peer URL with which a member of this name can be added. */
     String freePeerUrl(String name, List<Member> others) {
-        // A cluster on free ports leaves the usual ones to others.
+        // A cluster on ephemeral ports must leave the default ports to other clusters.
         List<Integer> wanted =
                 options.etcdPeerPorts().isEmpty()
                         ? lines.slot(name).map(MemberSlot::peerPort).stream().toList()

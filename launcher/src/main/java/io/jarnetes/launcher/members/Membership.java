@@ -31,12 +31,13 @@ import java.util.stream.IntStream;
 /** Matches etcd's members with the slots of {@link CommandLines}, and decides who may start. */
 final class Membership {
 
-    /** What etcdutl gives a restored member if nobody says otherwise. */
+    /** The peer URL that etcdutl gives a restored member by default. */
     private static final List<String> DEFAULT_URL = List.of("http://localhost:2380");
 
     private final Path dir;
     private final CommandLines lines;
     private final MemberUrls urls;
+    private final Cures cures;
     private final OneCluster oneCluster;
     private final Consumer<String> notices;
     private final Runnable onChange;
@@ -48,7 +49,7 @@ final class Membership {
     private final Map<String, Integer> listening = new HashMap<>();
 
     /** All IDs in the order of their addition, which is the order in which people start them. */
-    private final Set<Long> seen = new LinkedHashSet<>();
+    private final Set<Long> idsInOrder = new LinkedHashSet<>();
 
     private final Set<String> reported = new HashSet<>();
     private MemberList list = MemberList.NONE;
@@ -66,6 +67,7 @@ final class Membership {
         this.lines = lines;
         this.urls = new MemberUrls(options, lines);
         this.oneCluster = new OneCluster(dir, lines::members);
+        this.cures = new Cures(dir);
         this.notices = notices;
         this.onChange = onChange;
     }
@@ -77,17 +79,32 @@ final class Membership {
      */
     synchronized void load() {
         recordUnstarted(List.of());
-        adoptFolders();
+        int before;
+        do {
+            // An adopted folder may have a newer list, which names further members.
+            before = lines.members().size();
+            adoptFolders();
+        } while (lines.members().size() > before);
         List<MemberData> all = oneCluster.checkAll();
-        // If all folders were deleted under a running control plane, its members have lost them.
+        // If all folders were deleted while `up` ran, keep the old list, so that no member starts
+        // empty.
         if (!all.isEmpty()) {
             list = MemberData.newestList(all);
-            // A member that was admitted but hasn't joined has no folder to tell its ID.
+            // Keep the IDs of members that haven't joined yet: they have no folder to read them
+            // from.
             ids.values()
                     .removeIf(id -> list.withId(id).filter(member -> !member.started()).isEmpty());
             all.forEach(data -> ids.put(data.name(), data.memberId()));
         }
         match();
+        for (MemberData data : all) {
+            if (new InterruptedRemoval(lines).finish(data)) {
+                notices.accept(
+                        "finished an interrupted `member remove`; "
+                                + data.name()
+                                + " is the only voter");
+            }
+        }
     }
 
     /** Gives slots to members that have joined without {@code up}, or whose slots were lost. */
@@ -100,7 +117,7 @@ final class Membership {
         List<MemberData> all =
                 folders.stream().flatMap(folder -> MemberData.read(folder).stream()).toList();
         List<MemberData> ours = all.stream().filter(data -> lines.isMember(data.name())).toList();
-        // A removed member may not know that it is, so only another one's list brings it back.
+        // A removed member may still list itself, so trust only the current members' lists.
         MemberList newest = MemberData.newestList(ours.isEmpty() ? all : ours);
         for (MemberData data : all) {
             if (!lines.isMember(data.name())
@@ -127,12 +144,12 @@ final class Membership {
         if (list.isEmpty()) {
             return;
         }
-        list.members().forEach(member -> seen.add(member.id()));
+        list.members().forEach(member -> idsInOrder.add(member.id()));
         store(
                 lines.ports().members().stream()
                         .map(slot -> slot.isMember() ? match(slot) : slot)
                         .toList());
-        recordUnstarted(advice());
+        recordUnstarted(adviceForUnstarted());
     }
 
     private MemberSlot match(MemberSlot slot) {
@@ -172,7 +189,8 @@ final class Membership {
                             .formatted(
                                     slot.name(),
                                     problem.get(),
-                                    repairs().update(member, lines.peerUrl(slot.peerPort()))));
+                                    cures.updateMember(
+                                            member.id(), lines.peerUrl(slot.peerPort()))));
         }
         return problem.isPresent() ? slot.peerPort() : port;
     }
@@ -202,20 +220,20 @@ final class Membership {
 
     /** The added members that have no slot yet. */
     private List<Member> unstarted() {
-        return seen.stream()
+        return idsInOrder.stream()
                 .filter(id -> !ids.containsValue(id))
                 .flatMap(id -> list.withId(id).stream())
                 .filter(member -> !member.started())
                 .toList();
     }
 
-    private List<Advice> advice() {
+    private List<Advice> adviceForUnstarted() {
         List<Advice> all = new ArrayList<>();
         for (Member member : unstarted()) {
             freeNames().stream()
                     .filter(name -> all.stream().noneMatch(other -> other.name().equals(name)))
-                    .min(Comparator.comparing(name -> !suggests(member, name)))
-                    .ifPresent(name -> all.add(repairs().unstarted(name, member)));
+                    .min(Comparator.comparing(name -> !hasPortOf(member, name)))
+                    .ifPresent(name -> all.add(advice().unstarted(name, member)));
         }
         return all;
     }
@@ -228,20 +246,20 @@ final class Membership {
                 .toList();
     }
 
-    private boolean suggests(Member member, String name) {
+    private boolean hasPortOf(Member member, String name) {
         return urls.peerPortsOf(name).contains(urls.peerPort(member));
     }
 
-    /** What to do instead of starting a member under a name of the user's own. */
+    /** Advice for a user who tries to start an added member under a name other than etcd-N. */
     synchronized Optional<String> nameHint() {
-        return advice().stream()
+        return adviceForUnstarted().stream()
                 .findFirst()
                 .map(advice ->
-                        "`up` names etcd's members etcd-N, whatever `etcdctl member add` was told; run `%s`"
-                                .formatted(repairs().start(advice.name())));
+                        "`up` names etcd's members etcd-N, regardless of the name in `etcdctl member add`; run `%s`"
+                                .formatted(cures.startMember(advice.name())));
     }
 
-    /** Admits the replacements that wait at the peer port of an empty slot. */
+    /** Admits added members that reuse the peer port of a removed one whose folder is deleted. */
     synchronized void admitReplacements() {
         for (Member member : unstarted()) {
             lines.ports().members().stream()
@@ -256,7 +274,7 @@ final class Membership {
     /**
      * Gives this name to a member that was added.
      *
-     * @throws UserException if there is none, or it couldn't start
+     * @throws UserException if no member was added, or the added one can't start
      */
     synchronized void admit(String name) {
         if (lines.members().size() >= UpOptions.MOST_MEMBERS) {
@@ -267,20 +285,20 @@ final class Membership {
         Path folder = dir.resolve(name);
         Member member =
                 unstarted().stream()
-                        .min(Comparator.comparingInt(each -> distance(each, name)))
-                        .orElseThrow(() -> refusal(repairs().notAdded(name).clearing(folder)));
-        if (MemberData.hasFiles(folder) || repairs().obstacle(name, member).isPresent()) {
-            throw refusal(repairs().unstarted(name, member).clearing(folder));
+                        .min(Comparator.comparingInt(each -> rank(each, name)))
+                        .orElseThrow(() -> refusal(advice().notAdded(name).clearing(folder)));
+        if (MemberData.hasFiles(folder) || advice().obstacle(name, member).isPresent()) {
+            throw refusal(advice().unstarted(name, member).clearing(folder));
         }
         assign(name, member);
     }
 
-    /** Prefers the member on this name's port, then one that isn't on another name's. */
-    private int distance(Member member, String name) {
-        if (suggests(member, name)) {
+    /** Lower is better: this name's peer port, then an unrelated port, then another name's port. */
+    private int rank(Member member, String name) {
+        if (hasPortOf(member, name)) {
             return 0;
         }
-        return freeNames().stream().anyMatch(other -> suggests(member, other)) ? 2 : 1;
+        return freeNames().stream().anyMatch(other -> hasPortOf(member, other)) ? 2 : 1;
     }
 
     private void assign(String name, Member member) {
@@ -296,7 +314,7 @@ final class Membership {
         ids.put(name, member.id());
         oneCluster.expectNew(name);
         store(slots);
-        recordUnstarted(advice());
+        recordUnstarted(adviceForUnstarted());
     }
 
     /**
@@ -304,14 +322,14 @@ final class Membership {
      *
      * @param othersRun false if {@link #load} has just read its folder
      * @return whether it has to join the others first
-     * @throws UserException if it mustn't run
+     * @throws UserException if the member must not start
      */
     synchronized boolean starting(String name, boolean othersRun) {
         MemberSlot slot =
                 lines.slot(name)
                         .filter(MemberSlot::isMember)
-                        .orElseThrow(() ->
-                                refusal(repairs().notAdded(name).clearing(dir.resolve(name))));
+                        .orElseThrow(
+                                () -> refusal(advice().notAdded(name).clearing(dir.resolve(name))));
         CommandLines.Member own = lines.member(slot);
         boolean hasData = MemberData.exists(own.folder());
         Optional<Member> member = Optional.ofNullable(ids.get(name)).flatMap(list::withId);
@@ -320,7 +338,7 @@ final class Membership {
                 && (hasData
                         ? isOfRemovedMember(own.folder())
                         : !member.get().clientUrls().isEmpty())) {
-            throw refusal(repairs().lost(own, member.get(), !unstarted().isEmpty()));
+            throw refusal(advice().lost(own, member.get(), !unstarted().isEmpty()));
         }
         if (!hasData) {
             oneCluster.expectNew(name);
@@ -343,7 +361,7 @@ final class Membership {
         lines.slot(name).map(lines::member).ifPresent(oneCluster::ended);
         // A replacement may have been added while this member still had its port.
         if (!lines.isMember(name)) {
-            recordUnstarted(advice());
+            recordUnstarted(adviceForUnstarted());
         }
     }
 
@@ -368,14 +386,14 @@ final class Membership {
                 .collect(Collectors.joining(","));
     }
 
-    private Repairs repairs() {
-        return new Repairs(
+    private StartAdvice advice() {
+        return new StartAdvice(
                 list,
                 urls,
                 lines.members().stream()
                         .filter(member -> MemberData.exists(member.folder()))
                         .toList(),
-                new Cures(dir));
+                cures);
     }
 
     private static UserException refusal(Advice advice) {

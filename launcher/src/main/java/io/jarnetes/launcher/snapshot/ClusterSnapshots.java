@@ -7,6 +7,7 @@ import io.jarnetes.inspect.TemporaryFolder;
 import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.inspect.backup.BackupFile;
 import io.jarnetes.inspect.backup.Steps;
+import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.ControlClient;
@@ -15,7 +16,10 @@ import io.jarnetes.launcher.cluster.HealthCheck;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.MemberData;
+import io.jarnetes.launcher.directory.MemberFile;
+import io.jarnetes.launcher.directory.MemberList;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.directory.StatusFile;
 import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.text.pem.TlsException;
@@ -83,8 +87,12 @@ public final class ClusterSnapshots {
     }
 
     private Path source(TemporaryFolder folder) throws IOException {
-        // A member whose folder was deleted or replaced may still serve its data.
-        if (runs) {
+        if (runs && prefersFolders()) {
+            invocation
+                    .err()
+                    .println(
+                            "Warning: reading the members' folders, because too few members run for a quorum");
+        } else if (runs) {
             try {
                 return download(folder);
             } catch (UserException e) {
@@ -99,6 +107,22 @@ public final class ClusterSnapshots {
             }
         }
         return Survivors.newest(dir, lines.members(), folder, invocation.err());
+    }
+
+    /**
+     * Without a quorum, a member may serve no clients, or lag behind a stopped one. But if a
+     * running member's folder was deleted or replaced, only the member still has its data.
+     */
+    private boolean prefersFolders() {
+        List<String> running = new ArrayList<>(lines.voters());
+        StatusFile.read(dir).stream()
+                .filter(status -> status.state() != ComponentStatus.State.RUNNING)
+                .forEach(status -> running.remove(status.name()));
+        long voters = lines.voters().size() + MemberFile.unstartedVoters(dir);
+        return !MemberList.isQuorum(running.size(), voters)
+                && lines.members().stream()
+                        .filter(member -> running.contains(member.name()))
+                        .allMatch(member -> MemberData.isInUse(member.folder()));
     }
 
     private Path download(TemporaryFolder folder) {

@@ -6,7 +6,6 @@ import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.keys.EncryptionFiles;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
@@ -26,8 +25,6 @@ import java.util.Set;
  * because older snapshots need it.
  */
 public final class EncryptionKeys {
-
-    static final String FILE = Swap.KEYS;
 
     private final Path pki;
     private final EncryptionFiles known;

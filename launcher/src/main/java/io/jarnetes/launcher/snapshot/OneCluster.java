@@ -32,7 +32,7 @@ public final class OneCluster {
     /** What each member had when it was last known to belong. */
     private final Map<String, MemberData> known = new HashMap<>();
 
-    /** Those that were allowed to start without data. */
+    /** The members that were allowed to start without data. */
     private final Set<String> empty = new HashSet<>();
 
     public OneCluster(Path dir, Supplier<List<CommandLines.Member>> members) {
@@ -45,15 +45,6 @@ public final class OneCluster {
         return new Swap(dir).isPending()
                 || !DataDirectory.movedFolders(dir).isEmpty()
                 || MemberFile.folders(dir).stream().anyMatch(MemberData::exists);
-    }
-
-    /** Says that the members don't belong together, why, and how to restore them. */
-    public static String message(Path dir, String why) {
-        String command =
-                "jarnetes snapshot restore FILE "
-                        + ShellSyntax.current().line(DataDirectory.naming(dir));
-        return "etcd's members don't form one cluster: %s; `%s` restores all of them together, from a snapshot or from the folder of a stopped member"
-                .formatted(why, command.strip());
     }
 
     /**
@@ -97,21 +88,19 @@ public final class OneCluster {
      */
     public List<CommandLines.Member> majority() {
         List<MemberData> all = read();
-        List<MemberData> most =
-                all.stream()
-                        .filter(one ->
-                                2
-                                                * all.stream()
-                                                        .filter(other ->
-                                                                one.clusterId() == other.clusterId()
-                                                                        && one.sharesHistoryWith(
-                                                                                other))
-                                                        .count()
-                                        > all.size())
-                        .toList();
+        List<MemberData> most = all.stream().filter(one -> agreesWithMost(one, all)).toList();
         requireAgreement(most.isEmpty() ? all : most);
         List<String> names = most.stream().map(MemberData::name).toList();
         return members.get().stream().filter(member -> names.contains(member.name())).toList();
+    }
+
+    private static boolean agreesWithMost(MemberData one, List<MemberData> all) {
+        long agreeing =
+                all.stream()
+                        .filter(other -> one.clusterId() == other.clusterId())
+                        .filter(one::sharesHistoryWith)
+                        .count();
+        return MemberList.isQuorum(agreeing, all.size());
     }
 
     private void requireAgreement(List<MemberData> all) {
@@ -133,11 +122,12 @@ public final class OneCluster {
             return;
         }
         MemberList list = MemberData.newestList(all);
-        long lost = list.voters().stream().filter(voter -> missing.contains(voter.name())).count();
+        long left = list.voters().stream().filter(voter -> !missing.contains(voter.name())).count();
         boolean replaceable =
-                2 * lost < list.voters().size() && all.stream().noneMatch(MemberData::justRestored);
-        // If nothing names the members, the empty ones would begin a second cluster beside the data
-        // of a damaged or removed one.
+                MemberList.isQuorum(left, list.voters().size())
+                        && all.stream().noneMatch(MemberData::justRestored);
+        // Without a readable member list, the empty members would start a second cluster beside the
+        // data of a damaged or removed member.
         Optional<String> other =
                 list.isEmpty()
                         ? Stream.concat(
@@ -221,7 +211,7 @@ public final class OneCluster {
     }
 
     /**
-     * Checks a member with data that is to join others that run.
+     * Checks a member with data before it rejoins the running members.
      *
      * @throws UserException if its folder has other data than it had
      */
@@ -244,6 +234,11 @@ public final class OneCluster {
     }
 
     private UserException refusal(String why) {
-        return new UserException(message(dir, why));
+        String command =
+                "jarnetes snapshot restore FILE "
+                        + ShellSyntax.current().line(DataDirectory.naming(dir));
+        return new UserException(
+                "etcd's members don't form one cluster: %s; `%s` restores all of them together, from a snapshot or from the folder of a stopped member"
+                        .formatted(why, command.strip()));
     }
 }

@@ -70,7 +70,7 @@ public final class SavedCluster implements AutoCloseable {
         return settings == null ? "" : settings.identity();
     }
 
-    /** Says which alarms a restore clears; empty if it has none. */
+    /** Says which alarms a restore clears; empty if the snapshot has none. */
     Optional<String> clearedAlarms() {
         List<String> alarms = backup.store().alarms();
         return alarms.isEmpty()
@@ -81,7 +81,7 @@ public final class SavedCluster implements AutoCloseable {
     }
 
     /**
-     * Gives a data directory whose members have no data yet this cluster's.
+     * Restores this cluster into a data directory whose members have no data yet.
      *
      * @return see {@link #clearedAlarms}
      */

@@ -119,7 +119,7 @@ public final class Staging implements AutoCloseable {
                 MemberData.read(fresh.resolve(members.getFirst().name())).orElseThrow().revision();
         try {
             if (keys != null) {
-                EncryptionKeys.copy(keys, fresh.resolve(EncryptionKeys.FILE));
+                EncryptionKeys.copy(keys, fresh.resolve(Swap.KEYS));
             }
             // The folder of a removed member would seem newer than the restored ones.
             for (Path folder : MemberFile.folders(dir)) {
@@ -136,9 +136,7 @@ public final class Staging implements AutoCloseable {
         return revision;
     }
 
-    /**
-     * The members that have raised them are gone, and etcd raises them again if they still hold.
-     */
+    /** The alarms belong to members that no longer exist. etcd raises them again if necessary. */
     private static void clearAlarms(Path folder) {
         try (Backend backend =
                 Backend.open(

@@ -98,7 +98,7 @@ final class AdmissionCheck {
         return podSelector;
     }
 
-    /** Returns false if the refusal doesn't say who has made it. */
+    /** Reports the webhook, policy or quota that refused a write; false if the error names none. */
     private boolean blame(Trials.Trial trial) {
         String text = trial.answer().join().text();
         Matcher webhook =
@@ -108,7 +108,9 @@ final class AdmissionCheck {
             List<Webhook> named =
                     webhooks.stream().filter(each -> each.name().equals(webhook.group(2))).toList();
             List<Webhook> dead =
-                    named.stream().filter(each -> each.silence(seen.survey()).isPresent()).toList();
+                    named.stream()
+                            .filter(each -> each.whyUnreachable(seen.survey()).isPresent())
+                            .toList();
             (dead.isEmpty() ? named : dead).forEach(each -> blame(each, webhook.group(), trial));
             return !named.isEmpty();
         }
@@ -161,21 +163,21 @@ final class AdmissionCheck {
         // On real workers, the webhook's own Pods may be about to start.
         boolean mayHeal =
                 seen.survey().options().workers().enabled() && !message.endsWith("not found");
-        String why = webhook.silence(seen.survey()).orElse("refuses requests: " + message);
+        String why = webhook.whyUnreachable(seen.survey()).orElse("refuses requests: " + message);
         add(webhook.finding(why, trial.effect(), seen.cures()), trial.awaited() && !mayHeal);
     }
 
-    /** One rule may refuse each write in other words, but can be deleted only once. */
+    /** Merges the findings about one rule, whose message may differ for each write. */
     private void add(Finding finding, boolean blocks) {
         Finding first = blamed.computeIfAbsent(finding.commands(), _ -> finding);
         found.add(first.withEffects(finding.effects()), blocks);
     }
 
-    /** Those that no trial has met. */
+    /** Reports the unreachable webhooks that none of the dry runs has called. */
     void deadWebhooks() {
         String effect = "the writes that it checks fail until its server runs, or it is deleted";
         for (Webhook webhook : webhooks) {
-            webhook.silence(seen.survey())
+            webhook.whyUnreachable(seen.survey())
                     .map(why -> webhook.finding(why, effect, seen.cures()))
                     .filter(finding -> !blamed.containsKey(finding.commands()))
                     .ifPresent(finding -> add(finding, false));

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.status;
 
+import io.jarnetes.launcher.cluster.CommandLines.Member;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.ShellSyntax;
 import java.io.IOException;
@@ -18,7 +19,7 @@ public record Cures(Path dir) {
         return "jarnetes " + ShellSyntax.current().line(all);
     }
 
-    /** {@link Diagnosis} puts the command before it that connects the shell. */
+    /** A kubectl command. {@link #connected} adds the command that sets KUBECONFIG. */
     public String kubectl(String... words) {
         return "kubectl " + ShellSyntax.current().line(List.of(words)) + context();
     }
@@ -31,7 +32,7 @@ public record Cures(Path dir) {
                 return "";
             }
         } catch (IOException e) {
-            // That is a finding of its own, and the repaired file has these entries.
+            // An unreadable kubeconfig is reported elsewhere. Its repair restores these entries.
         }
         return " --cluster kubernetes-the-hard-way --user admin";
     }
@@ -41,11 +42,57 @@ public record Cures(Path dir) {
         return "jarnetes etcdctl " + ShellSyntax.current().line(List.of(words));
     }
 
-    /** Of several members without a quorum, a snapshot takes the one that has the most writes. */
-    public List<String> restoreSurvivors() {
-        return List.of(
-                jarnetes("snapshot", "save", "survivors"),
-                jarnetes("snapshot", "restore", "survivors"));
+    public String startMember(String name) {
+        return jarnetes("member", "start", name);
+    }
+
+    public String addMember(String name, String peerUrl, boolean learner) {
+        return etcdctl("member", "add", name, "--peer-urls=" + peerUrl)
+                + (learner ? " --learner" : "");
+    }
+
+    public String updateMember(long id, String peerUrl) {
+        return etcdctl("member", "update", Long.toHexString(id), "--peer-urls=" + peerUrl);
+    }
+
+    /** Replaces a stopped member with a new one, which may have been {@code added} already. */
+    public List<String> replaceMember(Member old, long id, boolean learner, boolean added) {
+        List<String> commands = new ArrayList<>();
+        commands.add(etcdctl("member", "remove", Long.toHexString(id)));
+        if (Files.exists(old.files())) {
+            commands.add(ShellSyntax.current().remove(old.files()));
+        }
+        if (!added) {
+            commands.add(addMember(old.name(), old.peerUrl(), learner));
+        }
+        commands.add(startMember(old.name()));
+        return commands;
+    }
+
+    /** Restores all members from the survivor that has the most writes. */
+    public List<String> restoreFrom(List<Member> survivors) {
+        return switch (survivors.size()) {
+            case 0 -> List.of(jarnetes("snapshot", "list"), restore("NAME"));
+            case 1 ->
+                    List.of(
+                            jarnetes("member", "stop", survivors.getFirst().name()),
+                            restore(survivors.getFirst().folder().toString()));
+            default -> saveAndRestore("survivors");
+        };
+    }
+
+    /** The name is new, so that a failed save can't lead to the restore of an older snapshot. */
+    List<String> saveAndRestore(String prefix) {
+        int number = 1;
+        while (Files.exists(DataDirectory.snapshots(dir).resolve(prefix + "-" + number + ".zip"))) {
+            number++;
+        }
+        String name = prefix + "-" + number;
+        return List.of(jarnetes("snapshot", "save", name), restore(name));
+    }
+
+    String restore(String source) {
+        return jarnetes("snapshot", "restore", source);
     }
 
     String delete(List<String> range) {

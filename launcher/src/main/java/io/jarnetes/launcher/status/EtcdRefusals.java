@@ -1,7 +1,11 @@
 package io.jarnetes.launcher.status;
 
+import io.jarnetes.etcd.ctl.client.ClientException;
+import io.jarnetes.etcd.ctl.client.StoreProbe;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.cluster.MemberAnswers;
+import io.jarnetes.launcher.directory.MemberList;
+import io.jarnetes.text.pem.TlsException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +27,7 @@ record EtcdRefusals(Evidence seen, Findings found) {
 
     private void ask(MemberAnswers member) {
         // With authentication on, the JSON gateway refuses certificates and anonymous callers.
-        if (!member.status().ok() && authentication(member)) {
+        if (!member.status().ok() && refusesLogin(member)) {
             return;
         }
         if (!member.row().health().startsWith("alarm ")) {
@@ -41,8 +45,14 @@ record EtcdRefusals(Evidence seen, Findings found) {
                 .forEach(each -> found.explain(each.name()));
     }
 
-    private boolean authentication(MemberAnswers member) {
-        String refusal = EtcdCalls.refusal(seen.survey(), member);
+    private boolean refusesLogin(MemberAnswers member) {
+        String refusal;
+        try (StoreProbe etcd = seen.survey().connect(member)) {
+            etcd.checkAccess("/registry/health");
+            return false;
+        } catch (ClientException | TlsException e) {
+            refusal = String.valueOf(e.getMessage());
+        }
         if (!refusal.contains("permission denied") && !refusal.contains("user name")) {
             return false;
         }
@@ -68,6 +78,13 @@ record EtcdRefusals(Evidence seen, Findings found) {
         return true;
     }
 
+    /** The member is stopped first, so the others must have the quorum. */
+    private boolean canReplace(MemberAnswers member) {
+        List<String> voters = seen.survey().lines().voters();
+        return !voters.contains(member.name())
+                || MemberList.isQuorum(voters.size() - 1L, voters.size());
+    }
+
     private Finding corrupt(String alarm) {
         List<MemberAnswers> members = seen.survey().members();
         Optional<MemberAnswers> named =
@@ -76,7 +93,7 @@ record EtcdRefusals(Evidence seen, Findings found) {
                         .findFirst();
         List<String> effects = new ArrayList<>(List.of("etcd refuses all writes"));
         List<String> commands = new ArrayList<>();
-        if (named.isPresent() && members.size() > 2) {
+        if (named.isPresent() && canReplace(named.get())) {
             commands.addAll(
                     new MemberRepairs(seen, ListedMembers.newest(members))
                             .replacement(named.get()));

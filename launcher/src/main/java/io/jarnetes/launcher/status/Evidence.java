@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What all checks start from: the components' answers, and what {@code up} has recorded of those
+ * The input of all checks: the components' answers, and the records of {@code up} about components
  * that have ended or were broken on purpose.
  *
- * @param faults in words, by the name of the member or node
+ * @param faults injected faults such as "paused", by the name of the member or node
  */
 record Evidence(
         Survey survey,

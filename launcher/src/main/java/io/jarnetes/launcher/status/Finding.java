@@ -17,7 +17,7 @@ public record Finding(String kind, String cause, List<String> effects, List<Stri
     private static final String INDENT = "  ";
 
     public Finding {
-        // A cause quotes keys and webhooks' messages, which mustn't pass for further lines.
+        // A cause may quote keys or a webhook's message, whose line breaks could fake commands.
         cause = cause.replaceAll("\\p{Cc}", " ");
         effects = List.copyOf(effects);
         commands = List.copyOf(commands);
@@ -31,7 +31,7 @@ public record Finding(String kind, String cause, List<String> effects, List<Stri
                 commands);
     }
 
-    /** With the name by which the user calls this program in place of {@code jarnetes}. */
+    /** Replaces {@code jarnetes} with the command by which the user runs this program. */
     public Finding calling(CommandName name) {
         return new Finding(
                 kind,

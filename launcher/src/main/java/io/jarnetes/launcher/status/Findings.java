@@ -12,13 +12,13 @@ final class Findings {
     private final Set<String> blocking = new HashSet<>();
     private final Set<String> explained = new HashSet<>();
 
-    /** Adds one that doesn't keep the cluster from becoming ready, or that may pass by itself. */
+    /** Adds a finding that doesn't prevent readiness, or that may go away by itself. */
     void add(Finding finding) {
         add(finding, false);
     }
 
     /**
-     * Findings with the same cause become one.
+     * Adds a finding, or merges its effects into an earlier one with the same cause.
      *
      * @param blocks whether the cluster can't become ready until somebody repairs this
      */

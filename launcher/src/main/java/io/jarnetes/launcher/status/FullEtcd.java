@@ -12,13 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Works out what must go before the alarm NOSPACE can be disarmed: only history, or keys too. */
+/** Plans the repair of the alarm NOSPACE: a compaction, and deletions if that isn't enough. */
 final class FullEtcd {
 
-    /** A larger database isn't read, because {@code up} and the console ask again and again. */
-    private static final long MOST_READ_BYTES = 128 << 20;
+    /** A larger database isn't scanned, because {@code up} and the console repeat the diagnosis. */
+    private static final long MAX_SCAN_BYTES = 128 << 20;
 
-    private static final int MOST_DELETIONS = 20;
+    private static final int MAX_DELETIONS = 20;
 
     private final Evidence seen;
     private final MemberAnswers member;
@@ -36,10 +36,11 @@ final class FullEtcd {
         Answer metrics = Objects.requireNonNull(member.probe()).ask("/metrics");
         long quota = MemberAnswers.metric(metrics, "etcd_server_quota_backend_bytes");
         long size = MemberAnswers.metric(metrics, "etcd_mvcc_db_total_size_in_bytes");
-        boolean full = quota > 0 && size > quota / 2;
+        // The quota is 0 if the member was too slow to send its metrics.
+        boolean full = quota == 0 || size > quota / 2;
         if (full) {
-            try (StoreProbe etcd = EtcdCalls.connect(seen.survey(), member)) {
-                compact(etcd, size <= MOST_READ_BYTES ? delete(etcd, quota) : 0);
+            try (StoreProbe etcd = seen.survey().connect(member)) {
+                compact(etcd, quota > 0 && size <= MAX_SCAN_BYTES ? delete(etcd, quota) : 0);
             } catch (ClientException | TlsException e) {
                 effects.add("its keys can't be read: " + e.getMessage());
             }
@@ -49,11 +50,13 @@ final class FullEtcd {
                             .formatted(cures.jarnetes("registry", "du")));
         }
         commands.add(cures.etcdctl("alarm", "disarm"));
+        String usage =
+                ": its database takes %s, and the quota is %s"
+                        .formatted(Humanize.bytes(size), Humanize.bytes(quota));
         return new Finding(
                 "etcd-nospace",
                 full
-                        ? "etcd has the alarm NOSPACE: its database has reached the quota of "
-                                + Humanize.bytes(quota)
+                        ? "etcd has the alarm NOSPACE" + (quota == 0 ? "" : usage)
                         : "etcd still has the alarm NOSPACE, although its database has room now",
                 effects,
                 commands);
@@ -84,7 +87,7 @@ final class FullEtcd {
     private int delete(StoreProbe etcd, long quota) {
         LargeKeys keys = new LargeKeys();
         etcd.sizes(keys::add);
-        List<List<String>> ranges = keys.toDelete(quota, MOST_DELETIONS);
+        List<List<String>> ranges = keys.toDelete(quota, MAX_DELETIONS);
         if (!ranges.isEmpty()) {
             effects.add(
                     "compacting isn't enough, so the commands below save a snapshot, and delete the largest keys");

@@ -2,35 +2,37 @@ package io.jarnetes.launcher.status;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Chooses the keys whose deletion gives a full etcd room, among those that a cluster can spare. */
+/** Chooses large keys to delete from a full etcd, except those that the control plane needs. */
 final class LargeKeys {
 
-    /** The rest is for bbolt's half-empty pages, and for the history until the next compaction. */
+    /** The share of the quota for live data. The rest is for half-empty pages and for history. */
     private static final double USABLE_SHARE = 0.75;
 
     /** Deleting less than this share of the quota isn't worth the loss. */
-    private static final double LEAST_SHARE = 0.02;
+    private static final double MIN_SHARE = 0.02;
 
     /** For each write, bbolt copies its last leaf, which may have this many large values. */
     private static final int COPIED_VALUES = 4;
 
-    private static final Pattern SPARE_OBJECT =
+    private static final Pattern DELETABLE_OBJECT =
             Pattern.compile("/registry/(configmaps|secrets|events)/(?!kube-system/).*");
     private static final Pattern FOLDER = Pattern.compile("/?[\\w.][\\w.-]*/");
     private static final Pattern NUMBERED = Pattern.compile("([ -~]*[ -~&&\\D])\\d+");
 
-    /** By the arguments of {@code etcdctl del}, which are empty for the keys that must stay. */
-    private final Map<List<String>, LongSummaryStatistics> sizes = new LinkedHashMap<>();
+    private final NavigableMap<String, Long> sizes = new TreeMap<>();
 
-    /** With another {@code --etcd-prefix}, the whole cluster would pass for a foreign folder. */
+    /** With another {@code --etcd-prefix}, all objects would look like keys that can be deleted. */
     private boolean usualPrefix;
 
     private boolean otherPrefix;
@@ -38,13 +40,33 @@ final class LargeKeys {
     void add(String key, long bytes) {
         usualPrefix |= key.equals("/registry/namespaces/default");
         otherPrefix |= key.matches("(?!/registry/namespaces/).*/namespaces/kube-system");
-        sizes.computeIfAbsent(range(key), _ -> new LongSummaryStatistics()).accept(bytes);
+        sizes.put(key, bytes);
+    }
+
+    /** Groups the keys by the arguments of {@code etcdctl del}; keys that must stay have none. */
+    private Map<List<String>, LongSummaryStatistics> groups() {
+        Map<List<String>, Boolean> exact = new HashMap<>();
+        Map<List<String>, LongSummaryStatistics> groups = new LinkedHashMap<>();
+        sizes.forEach((key, bytes) -> {
+            List<String> range = range(key);
+            List<String> group = exact.computeIfAbsent(range, this::isExact) ? range : List.of(key);
+            groups.computeIfAbsent(group, _ -> new LongSummaryStatistics()).accept(bytes);
+        });
+        return groups;
+    }
+
+    /** The range for app-1 to app-9 also covers app-2fa, which mustn't be deleted with them. */
+    private boolean isExact(List<String> range) {
+        return range.size() < 2
+                || range.getLast().equals("--prefix")
+                || sizes.subMap(range.getFirst(), range.getLast()).keySet().stream()
+                        .allMatch(key -> range(key).equals(range));
     }
 
     private static List<String> range(String key) {
         Matcher folder = FOLDER.matcher(key);
         if (key.startsWith("/registry/")) {
-            if (!SPARE_OBJECT.matcher(key).matches()) {
+            if (!DELETABLE_OBJECT.matcher(key).matches()) {
                 return List.of();
             }
         } else if (folder.lookingAt()) {
@@ -67,14 +89,14 @@ final class LargeKeys {
         if (!usualPrefix || otherPrefix) {
             return List.of();
         }
-        Map<List<String>, LongSummaryStatistics> left = new LinkedHashMap<>(sizes);
+        Map<List<String>, LongSummaryStatistics> left = groups();
         List<List<String>> chosen = new ArrayList<>();
         while (needed(left) > quota * USABLE_SHARE) {
             Optional<List<String>> largest =
                     left.entrySet().stream()
                             .filter(each ->
                                     !each.getKey().isEmpty()
-                                            && each.getValue().getSum() > quota * LEAST_SHARE)
+                                            && each.getValue().getSum() > quota * MIN_SHARE)
                             .max(Comparator.comparingLong(each -> each.getValue().getSum()))
                             .map(Map.Entry::getKey);
             if (largest.isEmpty() || chosen.size() == most) {

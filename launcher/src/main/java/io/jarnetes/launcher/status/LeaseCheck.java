@@ -5,16 +5,18 @@ import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.LeaderLease;
 import io.jarnetes.launcher.network.Answer;
 import io.jarnetes.launcher.network.ApiProbe;
+import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Finds out why the controller manager or the scheduler doesn't renew its Lease. */
 record LeaseCheck(Evidence seen, Findings found) {
 
-    /** A start sits out a shorter Lease, such as that in another cluster's snapshot. */
+    /** A start waits for a shorter Lease to expire, such as one from another cluster's snapshot. */
     private static final int LONG_LEASE_SECONDS = 60;
 
     private static final String KUBECONFIG = "--kubeconfig=";
@@ -76,9 +78,19 @@ record LeaseCheck(Evidence seen, Findings found) {
                                 "the API server refuses %s with %s: %s"
                                         .formatted(name, kubeconfig, answer.text()),
                                 effects,
-                                List.of(
-                                        seen.cures().jarnetes("pki", "repair"),
-                                        seen.cures().jarnetes("member", "restart"))),
+                                renew(name, kubeconfig)),
                 true);
+    }
+
+    /** {@code pki repair} can't judge a token, so it replaces the file only once that is gone. */
+    private List<String> renew(String name, Path kubeconfig) {
+        List<String> commands = new ArrayList<>();
+        if (kubeconfig.equals(seen.survey().lines().pki().resolve(name + ".kubeconfig"))) {
+            Path aside = Path.of(kubeconfig + ".refused-" + kubeconfig.toFile().lastModified());
+            commands.add(ShellSyntax.current().move(kubeconfig, aside));
+        }
+        commands.add(seen.cures().jarnetes("pki", "repair"));
+        commands.add(seen.cures().jarnetes("member", "restart"));
+        return commands;
     }
 }

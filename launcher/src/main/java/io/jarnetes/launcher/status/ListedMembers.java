@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * The members as etcd lists them.
  *
- * @param entries empty if no member has told
+ * @param entries empty if no member has answered
  */
 record ListedMembers(List<JsonNode> entries) {
 
@@ -37,8 +37,7 @@ record ListedMembers(List<JsonNode> entries) {
         return Trees.object();
     }
 
-    /** As etcdctl takes it. */
-    static String id(JsonNode entry) {
-        return Long.toHexString(Long.parseUnsignedLong(Trees.text(entry, "ID")));
+    static long id(JsonNode entry) {
+        return Long.parseUnsignedLong(Trees.text(entry, "ID"));
     }
 }

@@ -8,6 +8,8 @@ import io.jarnetes.launcher.network.Answer;
 import io.jarnetes.launcher.network.ApiProbe;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,7 +26,7 @@ final class MemberAgreement {
 
     private MemberAgreement() {}
 
-    /** Why they aren't one cluster; empty if they are. Those that don't answer are left out. */
+    /** Why the members aren't one cluster; empty if they are. Ignores members that don't answer. */
     static Optional<String> conflict(List<MemberAnswers> members) {
         List<MemberAnswers> answering = new ArrayList<>();
         Set<String> clusters = new HashSet<>();
@@ -47,6 +49,22 @@ final class MemberAgreement {
         return answering.size() < 2 || haveSameKeys(answering, common)
                 ? Optional.empty()
                 : Optional.of("they have different keys at the same revision");
+    }
+
+    /** The member that disagrees with the fewest others; then a leader, then the newest. */
+    static MemberAnswers mostTrusted(List<MemberAnswers> members) {
+        return Collections.max(
+                members,
+                Comparator.comparing((MemberAnswers member) -> member.status().ok())
+                        .thenComparingLong(member -> -conflicts(member, members))
+                        .thenComparing(member -> member.row().leader().equals("yes"))
+                        .thenComparingLong(MemberAnswers::revision));
+    }
+
+    private static long conflicts(MemberAnswers one, List<MemberAnswers> members) {
+        return members.stream()
+                .filter(other -> !other.equals(one) && conflict(List.of(one, other)).isPresent())
+                .count();
     }
 
     /** Hashes can be compared only if they begin at the same compaction. */

@@ -7,14 +7,13 @@ import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.MemberAnswers;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.MemberFile;
+import io.jarnetes.launcher.directory.MemberList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Compares etcd's own list of members with those that work, and finds out what the quorum lacks.
- */
+/** Finds members of etcd that don't work, and decides whether the others have a quorum. */
 final class MemberCheck {
 
     private static final String NO_QUORUM = "etcd has no quorum, so nothing can be written";
@@ -46,7 +45,7 @@ final class MemberCheck {
         int working = 0;
         int withData = 0;
         boolean hangs = false;
-        boolean led = false;
+        boolean hasLeader = false;
         for (MemberAnswers member : members) {
             String fault = seen.fault(member.name());
             boolean isolated =
@@ -61,22 +60,24 @@ final class MemberCheck {
                 working += seen.runs(member.name()) && !isolated ? 1 : 0;
                 hangs |= isolated;
             }
-            led |= member.row().healthy() || member.row().leader().equals("yes");
+            hasLeader |= member.row().healthy() || member.row().leader().equals("yes");
         }
         // Members that `up` doesn't run may make up the quorum.
-        boolean quorum = 2 * working > voters || (led && list.entries().size() > members.size());
-        if (!lost.isEmpty() && 2 * withData <= voters) {
+        boolean quorum =
+                MemberList.isQuorum(working, voters)
+                        || (hasLeader && list.entries().size() > members.size());
+        if (!lost.isEmpty() && !MemberList.isQuorum(withData, voters)) {
             found.add(new MemberRepairs(seen, list).restore(lost), true);
             members.forEach(member -> found.explain(member.name()));
             return false;
         }
-        absent(lost, quorum, hangs);
-        unstarted(led);
+        checkStopped(lost, quorum, hangs);
+        checkUnstarted(voters, hasLeader);
         if (found.isEmpty()) {
-            agreement(membersData);
+            checkAgreement(membersData);
         }
-        listed();
-        return quorum && led && !hangs;
+        checkListEntries();
+        return quorum && hasLeader && !hangs;
     }
 
     private boolean hasLostData(MemberAnswers member) {
@@ -89,83 +90,80 @@ final class MemberCheck {
                 : MemberRepairs.isAboutData(status.lastReason());
     }
 
-    private void absent(List<MemberAnswers> lost, boolean quorum, boolean hangs) {
+    private void checkStopped(List<MemberAnswers> lost, boolean quorum, boolean hangs) {
         String effect =
                 !quorum
                         ? NO_QUORUM
                         : hangs
                                 ? "etcd has its quorum, but some requests of the API server time out"
-                                : "etcd has its quorum, but can bear one failure less";
+                                : "etcd has its quorum, but tolerates one failure fewer";
         for (MemberAnswers member : members) {
             if (!lost.contains(member)) {
                 components.onPurpose(member.name(), effect, !quorum);
                 components.crashed(member.name(), effect, !quorum);
             }
         }
-        // These come last, because a change of members needs the quorum.
+        // Replacements come last, because they need the quorum that the repairs above restore.
         for (MemberAnswers member : lost) {
             found.explain(member.name());
             found.add(new MemberRepairs(seen, list).replace(member, effect), !quorum);
         }
     }
 
-    /** Without a quorum, a restarted member serves no clients, so only its data can tell. */
-    private void unstarted(boolean led) {
-        List<MemberFile.Advice> added = MemberFile.unstarted(cures.dir());
-        long voters =
-                members.stream()
-                        .filter(each -> !seen.survey().lines().isLearner(each.name()))
-                        .count();
-        boolean blocks = !led && added.size() >= voters;
-        for (MemberFile.Advice advice : added) {
+    /** Reads the record of {@code up}: without a quorum, a restarted member serves no clients. */
+    private void checkUnstarted(int voters, boolean hasLeader) {
+        for (MemberFile.Advice advice : MemberFile.unstarted(cures.dir())) {
+            boolean blocks =
+                    !hasLeader
+                            && !MemberList.isQuorum(
+                                    voters, voters + MemberFile.unstartedVoters(cures.dir()));
+            String effect =
+                    advice.learner()
+                            ? "the learner has no copy of the data yet"
+                            : "etcd counts it as a failed member";
             found.add(
                     new Finding(
                             "member-unstarted",
                             advice.cause(),
-                            List.of(
-                                    blocks
-                                            ? NO_QUORUM
-                                            : "it has no copy of the data, and unless it is a learner, it counts as a failed member"),
+                            List.of(blocks ? NO_QUORUM : effect),
                             advice.commands()),
                     blocks);
         }
     }
 
-    private void agreement(boolean membersData) {
+    private void checkAgreement(boolean membersData) {
         for (MemberAnswers member : members) {
             if (membersData
                     ? MemberAgreement.hasLostItsFolder(member)
                     : member.answers() && !MemberData.exists(member.member().folder())) {
-                split(new MemberRepairs(seen, list).rescue(member));
+                reportSplit(new MemberRepairs(seen, list).rescue(member));
                 return;
             }
         }
         Optional<String> conflict =
                 membersData ? MemberAgreement.conflict(members) : Optional.empty();
         if (conflict.isPresent()) {
-            split(new MemberRepairs(seen, list).reunite(conflict.get()));
+            reportSplit(new MemberRepairs(seen, list).disagreement(conflict.get()));
         }
     }
 
-    private void split(Finding finding) {
+    private void reportSplit(Finding finding) {
         seen.table().split();
         members.forEach(member -> found.explain(member.name()));
         found.add(finding);
     }
 
-    private void listed() {
+    private void checkListEntries() {
         for (MemberAnswers member : members) {
             JsonNode entry = list.entry(member);
             if (Trees.flag(entry, "isLearner") && member.answers()) {
+                String promote =
+                        cures.etcdctl(
+                                "member", "promote", Long.toHexString(ListedMembers.id(entry)));
                 seen.table()
                         .remark(
                                 "%s is a learner, and has no vote until `%s`"
-                                        .formatted(
-                                                member.name(),
-                                                cures.etcdctl(
-                                                        "member",
-                                                        "promote",
-                                                        ListedMembers.id(entry))));
+                                        .formatted(member.name(), promote));
             }
             String own = member.member().peerUrl();
             List<String> urls = Trees.texts(entry, "peerURLs");
@@ -180,13 +178,7 @@ final class MemberCheck {
                                 "etcd has the peer URL %s for %s, which listens at %s"
                                         .formatted(urls.getFirst(), member.name(), own),
                                 List.of("the other members can't connect to it"),
-                                List.of(
-                                        cures.etcdctl(
-                                                "member",
-                                                "update",
-                                                ListedMembers.id(entry),
-                                                "--peer-urls",
-                                                own))));
+                                List.of(cures.updateMember(ListedMembers.id(entry), own))));
             }
         }
     }

@@ -1,11 +1,13 @@
 package io.jarnetes.launcher.status;
 
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.MemberAnswers;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.MemberData;
+import io.jarnetes.launcher.directory.MemberFile;
 import io.jarnetes.launcher.snapshot.OneCluster;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
@@ -14,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -27,20 +28,22 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
 
     private static final String SPLIT = "don't form one cluster";
 
-    /** The members have upstream's exit statuses, so only their last words tell. */
+    /**
+     * Errors about damaged data. A member's exit status is upstream's, and doesn't show the cause.
+     */
     private static final Pattern DAMAGE =
             Pattern.compile(
                     "(?i)has lost its data|has no data|was replaced|corrupt|database ends at|readable metadata|invalid database"
                             + "|already been bootstrapped|member[/\\\\](wal|snap)|"
                             + SPLIT);
 
-    /** Errors of files whose content is intact. */
-    private static final Pattern OBSTACLE =
+    /** Errors that name a file, but don't mean that its content is damaged. */
+    private static final Pattern ACCESS_ERROR =
             Pattern.compile(
                     "(?i)no space left|quota exceeded|read-only|denied|locked by|too many open");
 
     static boolean isAboutData(String reason) {
-        return DAMAGE.matcher(reason).find() && !OBSTACLE.matcher(reason).find();
+        return DAMAGE.matcher(reason).find() && !ACCESS_ERROR.matcher(reason).find();
     }
 
     private Cures cures() {
@@ -48,7 +51,7 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
     }
 
     private String cause(MemberAnswers member) {
-        // What follows a semicolon is advice, which the finding gives more exactly.
+        // Drop the advice after the semicolon, because the finding has its own commands.
         String reason = seen.status(member.name()).lastReason().split("; ", 2)[0];
         if (reason.contains(SPLIT)) {
             return reason;
@@ -72,7 +75,7 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
     List<String> replacement(MemberAnswers member) {
         JsonNode entry = list.entry(member);
         if (entry.isEmpty()) {
-            // Its ID is known only once the others answer.
+            // The member's ID is unknown until another member answers.
             return List.of(cures().jarnetes("status"));
         }
         String name = member.name();
@@ -80,19 +83,13 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
         if (seen.runs(name) || seen.status(name).state() == State.WAITING) {
             commands.add(cures().jarnetes("member", "stop", name));
         }
-        commands.add(cures().etcdctl("member", "remove", ListedMembers.id(entry)));
-        if (Files.exists(files(member))) {
-            commands.add(ShellSyntax.current().remove(files(member)));
-        }
-        commands.add(
-                cures().etcdctl("member", "add", name, "--peer-urls", member.member().peerUrl()));
-        commands.add(cures().jarnetes("member", "start", name));
+        commands.addAll(
+                cures().replaceMember(
+                                member.member(),
+                                ListedMembers.id(entry),
+                                Trees.flag(entry, "isLearner"),
+                                false));
         return commands;
-    }
-
-    /** Only this is etcd's: a manifest may name a folder that has other files too. */
-    private static Path files(MemberAnswers member) {
-        return member.member().folder().resolve("member");
     }
 
     /** For a cluster in which no majority has usable data. */
@@ -101,25 +98,16 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
         String effect = "etcd can't get a quorum until all members are restored";
         List<MemberAnswers> left =
                 seen.survey().members().stream().filter(member -> !lost.contains(member)).toList();
-        // A member that was restarted without a quorum doesn't tell its revision.
-        if (left.size() > 1 && left.stream().anyMatch(member -> revision(member) == 0)) {
-            return new Finding(
-                    "quorum-data",
-                    cause,
-                    List.of(effect, "the last writes may be lost"),
-                    cures().restoreSurvivors());
+        List<MemberAnswers> survivors =
+                left.isEmpty() ? newestIntact(lost).stream().toList() : left;
+        if (!survivors.isEmpty()) {
+            return restoreFrom(survivors, "quorum-data", cause, effect);
         }
-        Optional<MemberAnswers> survivor = survivor(lost);
-        if (survivor.isPresent()) {
-            return fromMember("quorum-data", cause, effect, survivor.get());
-        }
+        // The last resort is the folder of a removed member, or one that a manifest has left.
         Optional<Path> source =
-                lost.stream()
-                        .map(member -> member.member().folder())
-                        .filter(MemberData::hasKeys)
-                        .max(Comparator.comparingLong(MemberData::appliedIndex))
-                        .map(MemberData::database)
-                        .or(this::newestSnapshot);
+                newestDatabase(lost.stream().map(member -> member.member().folder()))
+                        .or(this::newestSnapshot)
+                        .or(() -> newestDatabase(MemberFile.folders(cures().dir()).stream()));
         if (source.isPresent()) {
             return new Finding(
                     "quorum-data",
@@ -127,16 +115,18 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
                     List.of(
                             effect,
                             "what was written after %s can't be recovered".formatted(source.get())),
-                    List.of(cures().jarnetes("snapshot", "restore", source.get().toString())));
+                    List.of(cures().restore(source.get().toString())));
         }
         return startOver(cause, lost);
     }
 
-    /** A running {@code up} never begins an empty cluster in the place of one that it has seen. */
+    /**
+     * Needs a restart, because a running {@code up} never replaces its cluster with an empty one.
+     */
     private Finding startOver(String cause, List<MemberAnswers> lost) {
         String loss =
                 "the objects can't be recovered, unless you have a backup for `%s`"
-                        .formatted(cures().jarnetes("snapshot", "restore", "FILE"));
+                        .formatted(cures().restore("FILE"));
         if (seen.survey().elsewhere()) {
             return new Finding(
                     "data-lost",
@@ -146,7 +136,7 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
         }
         List<String> commands = new ArrayList<>(List.of(cures().jarnetes("stop")));
         for (MemberAnswers member : lost) {
-            Path files = files(member);
+            Path files = member.member().files();
             if (Files.exists(files)) {
                 String aside = "damaged-" + member.name() + "-" + files.toFile().lastModified();
                 commands.add(ShellSyntax.current().move(files, cures().dir().resolve(aside)));
@@ -161,16 +151,12 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
                 cause,
                 List.of(
                         loss,
-                        "the commands below start an empty cluster; add your own flags to the last"),
+                        "the commands below start an empty cluster; add your own flags to `up`"),
                 commands);
     }
 
-    private Optional<MemberAnswers> survivor(List<MemberAnswers> lost) {
-        List<MemberAnswers> all = seen.survey().members();
-        if (lost.size() < all.size()) {
-            return newest(all.stream().filter(member -> !lost.contains(member)));
-        }
-        // None of them runs. Members that disagree are all refused, although some are intact.
+    /** If the members' folders disagree, {@code up} starts none, although some may be intact. */
+    private Optional<MemberAnswers> newestIntact(List<MemberAnswers> all) {
         List<MemberAnswers> intact =
                 all.stream()
                         .filter(member -> cause(member).contains(SPLIT) && revision(member) > 0)
@@ -189,9 +175,13 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
     }
 
     private long revision(MemberAnswers member) {
-        return seen.runs(member.name())
-                ? member.revision()
-                : MemberData.read(member.member().folder()).map(MemberData::revision).orElse(0L);
+        return MemberData.read(member.member().folder()).map(MemberData::revision).orElse(0L);
+    }
+
+    private static Optional<Path> newestDatabase(Stream<Path> folders) {
+        return folders.filter(MemberData::hasKeys)
+                .max(Comparator.comparingLong(MemberData::appliedIndex))
+                .map(MemberData::database);
     }
 
     private Optional<Path> newestSnapshot() {
@@ -204,44 +194,36 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
         }
     }
 
-    private Finding fromMember(String kind, String cause, String effect, MemberAnswers source) {
-        List<String> commands = new ArrayList<>();
-        if (seen.runs(source.name())) {
-            commands.add(cures().jarnetes("member", "stop", source.name()));
-        }
-        commands.add(cures().jarnetes("snapshot", "restore", source.member().folder().toString()));
-        return new Finding(
-                kind,
-                cause,
-                List.of(
-                        effect,
-                        "writes that haven't reached %s can't be recovered, and after a crash its last ones may be lost too"
-                                .formatted(source.name())),
-                commands);
+    private Finding restoreFrom(
+            List<MemberAnswers> survivors, String kind, String cause, String effect) {
+        String loss =
+                "writes that haven't reached %s can't be recovered; after a crash, the last ones that did may be lost too"
+                        .formatted(
+                                String.join(
+                                        " or ",
+                                        survivors.stream().map(MemberAnswers::name).toList()));
+        List<String> commands =
+                cures().restoreFrom(survivors.stream().map(MemberAnswers::member).toList());
+        return new Finding(kind, cause, List.of(effect, loss), commands);
     }
 
-    /** For running members that disagree; the leader with the most writes wins. */
-    Finding reunite(String why) {
-        return fromMember(
+    /** For running members that disagree. */
+    Finding disagreement(String why) {
+        return restoreFrom(
+                List.of(MemberAgreement.mostTrusted(seen.survey().members())),
                 "members-differ",
                 "etcd's members " + SPLIT + ": " + why,
-                "the API server gets different answers from them",
-                Collections.max(
-                        seen.survey().members(),
-                        Comparator.comparing((MemberAnswers member) ->
-                                        member.row().leader().equals("yes"))
-                                .thenComparingLong(MemberAnswers::revision)));
+                "the API server gets different answers from them");
     }
 
     /** A running member still has its files open, so its data can be saved. */
     Finding rescue(MemberAnswers member) {
-        String name = "rescue-" + member.revision();
         return new Finding(
                 "member-folder",
                 "the folder of %s was replaced or removed while it ran".formatted(member.name()),
-                List.of("it still serves its data, but loses that when it stops"),
                 List.of(
-                        cures().jarnetes("snapshot", "save", name),
-                        cures().jarnetes("snapshot", "restore", name)));
+                        "the member still serves its data, but loses it when it stops",
+                        "writes between the two commands below are lost"),
+                cures().saveAndRestore("rescue"));
     }
 }

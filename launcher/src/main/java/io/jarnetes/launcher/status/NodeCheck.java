@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Finds simulated nodes that are gone, and what keeps a new Pod from every node. */
+/** Finds simulated nodes that aren't ready, and reasons why no node can take a new Pod. */
 record NodeCheck(Evidence seen, Findings found) {
 
     static final String UNSCHEDULED = "/api/v1/pods?limit=20&fieldSelector=spec.nodeName%3D";
@@ -27,7 +27,7 @@ record NodeCheck(Evidence seen, Findings found) {
             return;
         }
         if (!seen.healthy(HealthCheck.NODES) && seen.runs(Switches.NODES) && seen.wasReady()) {
-            unready();
+            reportUnready();
         }
         List<Node> closed = new ArrayList<>();
         int open = 0;
@@ -42,7 +42,7 @@ record NodeCheck(Evidence seen, Findings found) {
             }
         }
         if (open == 0 && !closed.isEmpty()) {
-            closed(closed);
+            reportUnschedulable(closed);
         } else if (open > 0 && !selected) {
             found.add(
                     new Finding(
@@ -54,13 +54,14 @@ record NodeCheck(Evidence seen, Findings found) {
                                     seen.cures()
                                             .kubectl(
                                                     "get",
-                                                    "mutatingwebhookconfigurations,mutatingadmissionpolicies"))));
+                                                    "mutatingwebhookconfigurations,mutatingadmissionpolicies"),
+                                    seen.cures().kubectl("describe", "namespace", "default"))));
         } else if (open > 0) {
-            full(open);
+            checkCapacity(open);
         }
     }
 
-    private void unready() {
+    private void reportUnready() {
         found.explain(Switches.NODES);
         Set<String> listed = seen.survey().nodes().keySet();
         List<String> causes =
@@ -82,7 +83,7 @@ record NodeCheck(Evidence seen, Findings found) {
         }
     }
 
-    /** Without those that the node controller sets and removes by itself. */
+    /** The taints that keep Pods off a node, except those that the node controller manages. */
     private static List<Taint> taints(Node node) {
         List<Taint> taints = new ArrayList<>();
         for (Taint taint : node.taints()) {
@@ -96,7 +97,7 @@ record NodeCheck(Evidence seen, Findings found) {
         return taints;
     }
 
-    private void closed(List<Node> nodes) {
+    private void reportUnschedulable(List<Node> nodes) {
         List<String> causes = new ArrayList<>();
         List<String> commands = new ArrayList<>();
         for (Node node : nodes) {
@@ -118,8 +119,8 @@ record NodeCheck(Evidence seen, Findings found) {
                         commands));
     }
 
-    /** The scheduler has already counted the Pods of each node. */
-    private void full(int open) {
+    /** Reads the scheduler's message on Pending Pods, which is cheaper than counting all Pods. */
+    private void checkCapacity(int open) {
         for (ObjectNode tree : seen.survey().get(UNSCHEDULED).items()) {
             KubeObject pod = KubeObject.of(tree);
             String why = pod.condition("PodScheduled").message();

@@ -31,7 +31,7 @@ record Trials(Evidence seen) {
     private static final String REPLICA_SETS =
             "system:serviceaccount:kube-system:replicaset-controller";
 
-    /** Only after its time-out does the API server name a webhook that hangs. */
+    /** The longest time-out of a webhook. The API server names a hanging one only after that. */
     private static final Duration LONGEST_WEBHOOK = Duration.ofSeconds(30);
 
     /** What {@code kubectl create deployment} makes. */
@@ -41,7 +41,7 @@ record Trials(Evidence seen) {
             """;
 
     /** Satisfies Pod Security's strictest level, and quotas that demand requests and limits. */
-    private static final String CAREFUL =
+    private static final String RESTRICTED =
             """
             {"containers": [{"name": "nginx", "image": "nginx:1.29",
               "resources": {"limits": {"cpu": "10m", "memory": "16Mi"}},
@@ -55,7 +55,7 @@ record Trials(Evidence seen) {
      */
     record Trial(String effect, boolean awaited, CompletableFuture<Answer> answer) {
 
-        /** A missing object or a conflict is noticed only after admission, or is no refusal. */
+        /** NotFound and Conflict count as passed, unless a webhook or policy has returned them. */
         boolean passed() {
             Answer got = answer.join();
             return got.ok()
@@ -67,12 +67,12 @@ record Trials(Evidence seen) {
     /**
      * @param hooks whether there are webhooks or policies
      */
-    List<Trial> creations(boolean careful, boolean hooks) {
-        Duration limit = hooks ? patience() : seen.survey().limit();
+    List<Trial> creations(boolean restricted, boolean hooks) {
+        Duration limit = hooks ? webhookLimit() : seen.survey().limit();
         ObjectNode labels = Json.of("app", NAME);
         ObjectNode metadata = Json.of("name", NAME, "labels", labels);
         ObjectNode pod =
-                Json.of("metadata", metadata, "spec", Json.parse(careful ? CAREFUL : PLAIN));
+                Json.of("metadata", metadata, "spec", Json.parse(restricted ? RESTRICTED : PLAIN));
         ObjectNode set =
                 Json.of(
                         "metadata",
@@ -121,7 +121,7 @@ record Trials(Evidence seen) {
                                 "system:kube-scheduler",
                                 CORE + "pods/" + NAME + "/binding",
                                 binding,
-                                patience())));
+                                webhookLimit())));
         trials.add(
                 new Trial(
                         "controllers get no tokens",
@@ -130,7 +130,7 @@ record Trials(Evidence seen) {
                                 "system:kube-controller-manager",
                                 "/api/v1/namespaces/kube-system/serviceaccounts/deployment-controller/token",
                                 Json.of("spec", Trees.object()),
-                                patience())));
+                                webhookLimit())));
         if (components.createsAccounts()
                 && seen.survey().get(CORE + "serviceaccounts/default").code() == 404) {
             trials.add(
@@ -141,7 +141,7 @@ record Trials(Evidence seen) {
                                     "system:serviceaccount:kube-system:service-account-controller",
                                     CORE + "serviceaccounts",
                                     named("default"),
-                                    patience())));
+                                    webhookLimit())));
         }
         if (seen.survey().options().nodes() > 0) {
             String user = "system:node:node-0";
@@ -161,9 +161,9 @@ record Trials(Evidence seen) {
                                     "node-0",
                                     "")));
         }
-        status(trials, APPS + "deployments", _ -> DEPLOYMENTS);
-        status(trials, APPS + "replicasets", _ -> REPLICA_SETS);
-        status(
+        addStatusUpdate(trials, APPS + "deployments", _ -> DEPLOYMENTS);
+        addStatusUpdate(trials, APPS + "replicasets", _ -> REPLICA_SETS);
+        addStatusUpdate(
                 trials,
                 CORE + "pods",
                 pod ->
@@ -174,7 +174,8 @@ record Trials(Evidence seen) {
     }
 
     /** An update can be tried only on an object that exists. */
-    private void status(List<Trial> trials, String collection, Function<ObjectNode, String> user) {
+    private void addStatusUpdate(
+            List<Trial> trials, String collection, Function<ObjectNode, String> user) {
         for (ObjectNode object : seen.survey().get(collection + "?limit=1").items()) {
             trials.add(
                     new Trial(
@@ -191,10 +192,10 @@ record Trials(Evidence seen) {
         return Survey.aside(() -> {
             Answer now = seen.survey().getAgain(path);
             if (now.code() == 404) {
-                return api().dryRun(user, "POST", collection, named(name), patience());
+                return api().dryRun(user, "POST", collection, named(name), webhookLimit());
             }
             return now.ok()
-                    ? api().dryRun(user, "PUT", path + subresource, now.json(), patience())
+                    ? api().dryRun(user, "PUT", path + subresource, now.json(), webhookLimit())
                     : now;
         });
     }
@@ -208,7 +209,7 @@ record Trials(Evidence seen) {
         return Json.of("metadata", Json.of("name", name));
     }
 
-    private Duration patience() {
+    private Duration webhookLimit() {
         return seen.survey().limit().plus(LONGEST_WEBHOOK);
     }
 

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * One admission webhook.
  *
- * @param kind of its configuration, as kubectl takes it
+ * @param kind the kind of its configuration, as kubectl spells it
  * @param owner the name of its configuration
  */
 record Webhook(String kind, String owner, JsonNode tree) {
@@ -34,24 +34,26 @@ record Webhook(String kind, String owner, JsonNode tree) {
                 List.of(cures.kubectl("delete", kind, owner)));
     }
 
-    /** Why it can't answer; empty if it may, or if no request would fail because of that. */
-    Optional<String> silence(Survey survey) {
+    /**
+     * Why the webhook can't answer; empty if it may answer, or if its failure blocks no request.
+     */
+    Optional<String> whyUnreachable(Survey survey) {
         if (Trees.text(tree, "failurePolicy").equals("Ignore")
                 || Trees.items(tree, "rules").isEmpty()) {
             return Optional.empty();
         }
         JsonNode client = tree.path("clientConfig");
         return (client.has("service")
-                        ? ofService(survey, client.path("service"))
-                        : ofUrl(survey, Trees.text(client, "url")))
+                        ? checkService(survey, client.path("service"))
+                        : checkUrl(survey, Trees.text(client, "url")))
                 .map(why -> "can't answer: " + why);
     }
 
-    private static Optional<String> ofService(Survey survey, JsonNode reference) {
+    private static Optional<String> checkService(Survey survey, JsonNode reference) {
         String namespace = Trees.text(reference, "namespace");
         String name = Trees.text(reference, "name");
         String subject = "the Service " + namespace + "/" + name;
-        // The reference isn't validated, so it may not even fit into a path.
+        // The API server doesn't validate these names, so they may be illegal in a URL.
         if (!(namespace + name).matches("[a-z0-9-]+")) {
             return Optional.of(subject + " doesn't exist");
         }
@@ -75,8 +77,8 @@ record Webhook(String kind, String owner, JsonNode tree) {
                 : Optional.of(subject + " has no ready endpoints");
     }
 
-    /** Only on the cluster's own loopback do we reach for certain what the API server reaches. */
-    private static Optional<String> ofUrl(Survey survey, String url) {
+    /** Tests only loopback URLs. Other hosts may look different from the API server's network. */
+    private static Optional<String> checkUrl(Survey survey, String url) {
         Matcher parts = ON_LOOPBACK.matcher(url);
         if (survey.elsewhere() || !parts.matches()) {
             return Optional.empty();

@@ -48,6 +48,7 @@ class EnvCommandTest {
     @Test
     void wordsOfHintsStayText() {
         assertThat(new ShellSyntax(UserShell.CMD).quoted("a %b%")).isEqualTo("\"a \"^%\"b\"^%\"\"");
+        assertThat(new ShellSyntax(UserShell.CMD).quoted("a\"&b")).isEqualTo("\"a\"\"&b\"");
         ShellSyntax powerShell = new ShellSyntax(UserShell.POWERSHELL);
         assertThat(powerShell.quoted("Bob’s $a")).isEqualTo("'Bob’’s $a'");
         assertThat(powerShell.quoted("C:\\lab\\data")).isEqualTo("C:\\lab\\data");

@@ -13,6 +13,7 @@ import io.jarnetes.launcher.directory.MemberList;
 import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.os.Folders;
 import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The test plays etcd's lists. No member runs, and no URL is dialled. */
+/** The test supplies etcd's member lists. No member runs, and no URL is dialled. */
 @SuppressWarnings("NullAway.Init") // set before each test
 class MembershipTest {
 
@@ -174,6 +175,16 @@ class MembershipTest {
         Folders.delete(dir.resolve("etcd-1"));
         assertThatThrownBy(() -> membership.starting("etcd-3", true))
                 .hasMessageContainingAll("no quorum", "member stop etcd-2", "snapshot restore");
+    }
+
+    @Test
+    void aLearnerIsReplacedByALearnerAndOnlyEtcdsFilesAreDeleted() throws IOException {
+        CommandLines.Member third = lines.members().getLast();
+        set(new Member(3, "etcd-3", List.of(third.peerUrl()), List.of("published"), true));
+        Folders.delete(MemberData.wal(third.folder()));
+        String remove = ShellSyntax.current().remove(third.folder().resolve("member"));
+        assertThatThrownBy(() -> membership.starting("etcd-3", true))
+                .hasMessageContainingAll("`" + remove + "`", " --learner`");
     }
 
     @Test

@@ -2,6 +2,8 @@ package io.jarnetes.launcher.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,5 +29,16 @@ class LargeKeysTest {
             keys.add(format.formatted(i), bytes);
         }
         assertThat(keys.toDelete(1000, 5)).hasToString(ranges);
+    }
+
+    @Test
+    void aRangeNeverCoversAKeyWithAnotherName() {
+        LargeKeys keys = new LargeKeys();
+        keys.add("/registry/namespaces/default", 1);
+        keys.add("app-1", 500);
+        keys.add("app-3", 400);
+        assertThat(keys.toDelete(1000, 20)).isEqualTo(List.of(List.of("app-0", "app-:")));
+        keys.add("app-2fa", 1);
+        assertThat(keys.toDelete(1000, 20)).isEqualTo(List.of(List.of("app-1"), List.of("app-3")));
     }
 }

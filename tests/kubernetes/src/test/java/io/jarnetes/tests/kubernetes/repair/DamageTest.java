@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("kubernetes")
 class DamageTest {
 
-    /** The cases mostly wait. */
+    /** Several cases run at once, because they spend most of their time waiting. */
     private static final int SIDE_BY_SIDE = 3;
 
     private static final int PAIRS = 16;
@@ -83,9 +83,9 @@ class DamageTest {
             lab.connect();
             lab.type("kubectl create secret generic old --from-literal=a=b");
             deploy(lab, "old");
-            lab.type("pki_settled");
+            lab.until("up has written all keys", () -> lab.attempt("pki_settled").status() == 0);
             lab.until("the new cluster is healthy", () -> lab.findings().isEmpty());
-            each.steps().play(lab, lab.type(OLD_OBJECTS));
+            each.steps().play(lab, oldObjects(lab));
             return each.name();
         } catch (Exception | AssertionError e) {
             throw new AssertionError(each.name(), e);
@@ -114,7 +114,10 @@ class DamageTest {
             lab.until(
                     "status finds " + expected,
                     () ->
-                            lab.findings().stream().limit(1).anyMatch(first -> is(first, expected))
+                            lab.findings().stream()
+                                            .limit(1)
+                                            .anyMatch(first ->
+                                                    is(first, expected) && isComplete(first))
                                     && lab.status().toString().contains(damage.field("says")));
             for (JsonNode finding : Trees.items(lab.status(), "findings")) {
                 if (is(finding, expected)) {
@@ -124,13 +127,31 @@ class DamageTest {
                     }
                 }
             }
-            lab.until("status is content", () -> lab.findings().isEmpty());
+            typeField(lab, damage, "repair");
+            lab.until("status is healthy", () -> lab.findings().isEmpty());
         }
         lab.connect();
         deploy(lab, "new");
+        typeField(lab, damage, "check");
         if (damage.field("loses").isEmpty()) {
-            assertThat(lab.type(OLD_OBJECTS)).isEqualTo(oldObjects);
+            assertThat(oldObjects(lab)).isEqualTo(oldObjects);
         }
+    }
+
+    private static void typeField(Lab lab, Damage damage, String field) throws Exception {
+        if (!damage.field(field).isEmpty()) {
+            lab.type(damage.field(field));
+        }
+    }
+
+    /** kubectl may log failed requests for discovery before its result. */
+    private static String oldObjects(Lab lab) throws Exception {
+        return lab.type(OLD_OBJECTS).lines().toList().getLast();
+    }
+
+    /** If etcd answers too late, {@code status} knows the cause, but not yet the whole repair. */
+    private static boolean isComplete(JsonNode finding) {
+        return !finding.toString().matches(".*(\"jarnetes status|its keys can't be read).*");
     }
 
     private static boolean is(JsonNode finding, String expected) {
@@ -142,7 +163,7 @@ class DamageTest {
         List<Damage> fitting =
                 all.stream()
                         .filter(each ->
-                                !each.flags().contains("--members=1")
+                                !each.field("pairs").equals("no")
                                         && !each.finding(false).equals(Damage.NOTHING))
                         .toList();
         // In the table's order, so that the first damage seldom prevents the second.
@@ -171,7 +192,7 @@ class DamageTest {
             lab.restart();
         }
         lab.until(
-                "status is content",
+                "status is healthy",
                 () -> {
                     List<JsonNode> findings = lab.findings();
                     if (!findings.isEmpty()) {

@@ -44,6 +44,15 @@ final class Lab {
     private static final Pattern EVAL = Pattern.compile("eval \"\\$\\((.*)\\)\"");
     private static final Pattern PIPED = Pattern.compile("(?<=\\$\\()jarnetes [^|]*");
 
+    /** Temporary errors: etcd's wait before a change of members, elections, and a busy machine. */
+    private static final Pattern TRANSIENT =
+            Pattern.compile(
+                    "unhealthy cluster|leader changed|no leader|request timed out|deadline exceeded|TLS handshake timeout");
+
+    /** What a repeated command says if its first try has worked after all. */
+    private static final Pattern DONE_ALREADY =
+            Pattern.compile("already exists|not found|has been compacted");
+
     private final Path dir;
     private final List<String> flags = new ArrayList<>();
     private final Map<String, String> own = new HashMap<>();
@@ -109,18 +118,18 @@ final class Lab {
     /** Runs a command that must succeed, and returns its output. */
     String type(String line) throws Exception {
         List<Tools.Result> tries = new ArrayList<>();
-        // etcd changes its members only once they have been connected for five seconds.
-        // kubectl's limit for a handshake can't be raised, but it has sent nothing by then.
         until(
                 line,
-                () ->
-                        tries.add(attempt(line))
-                                && !tries.getLast()
-                                        .output()
-                                        .matches(
-                                                "(?s).*(unhealthy cluster|TLS handshake timeout).*"));
-        assertThat(tries.getLast().status()).as("%s", this).isZero();
-        return tries.getLast().output();
+                () -> {
+                    Tools.Result result = attempt(line);
+                    tries.add(result);
+                    return result.status() == 0 || !TRANSIENT.matcher(result.output()).find();
+                });
+        Tools.Result last = tries.getLast();
+        if (tries.size() == 1 || !DONE_ALREADY.matcher(last.output()).find()) {
+            assertThat(last.status()).as("%s", this).isZero();
+        }
+        return last.output();
     }
 
     Tools.Result attempt(String line) throws Exception {
@@ -136,7 +145,8 @@ final class Lab {
             env.putAll(Tools.ofEnv(exports.output()).variables());
             return exports;
         }
-        Tools.Result result = line.startsWith("jarnetes ") ? ours(line) : Tools.of(env).run(line);
+        Tools.Result result =
+                line.startsWith("jarnetes ") ? ours(line) : Tools.of(env).patient().run(line);
         String entry = "$ " + line + "\n" + result.output();
         if (!history.toString().endsWith(entry)) {
             history.append(entry);
@@ -145,7 +155,7 @@ final class Lab {
     }
 
     private Tools.Result ours(String line) throws Exception {
-        // These two work with processes, and the cluster's is this one.
+        // The real commands would stop or start a process, but the cluster runs in this one.
         if (line.startsWith("jarnetes stop ")) {
             stopUp();
             return new Tools.Result("", 0);
@@ -171,7 +181,7 @@ final class Lab {
         }
     }
 
-    /** Those of {@code status}, whose exit status must agree with them. */
+    /** Runs {@code status}, and checks that its exit status agrees with its findings. */
     List<JsonNode> findings() throws Exception {
         Commands.Result result =
                 Commands.run(new StatusCommand(), "--data-dir=" + dir, "-o", "json");
@@ -181,7 +191,7 @@ final class Lab {
         return findings;
     }
 
-    /** What {@link #findings} has last seen. */
+    /** The whole output of the last {@link #findings}. */
     JsonNode status() {
         return status;
     }
@@ -190,7 +200,8 @@ final class Lab {
         long end = System.nanoTime() + LIMIT.toNanos();
         while (!condition.call()) {
             if (System.nanoTime() - end > 0 || ended.isDone()) {
-                throw new AssertionError("waited in vain until " + what + "\n" + this);
+                throw new AssertionError(
+                        "timed out, or `up` ended, while waiting until " + what + "\n" + this);
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         }
@@ -213,7 +224,7 @@ final class Lab {
         ended.join();
     }
 
-    /** Each member's WAL takes 64 MB. */
+    /** Deletes the data at once, because each member's WAL takes 64 MB. */
     void delete() throws IOException {
         stopUp();
         Folders.delete(dir);

@@ -8,6 +8,8 @@ import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.cli.MemberCommand;
 import io.jarnetes.launcher.cli.SnapshotCommand;
 import io.jarnetes.launcher.cli.StatusCommand;
+import io.jarnetes.launcher.directory.MemberFile;
+import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
@@ -28,6 +30,11 @@ import java.util.stream.Stream;
 
 /** An {@code up} in its own process, whose members a test changes with upstream's etcdctl. */
 final class MemberLab implements AutoCloseable {
+
+    /** Columns of {@code etcdctl member list}. */
+    static final int PEER_URL = 3;
+
+    static final int CLIENT_URL = 4;
 
     private final Path home;
     private final Path data;
@@ -88,11 +95,27 @@ final class MemberLab implements AutoCloseable {
 
     /** etcd refuses changes until its members have been connected for five seconds. */
     void change(String args) throws IOException {
-        // After a time-out, the change may have been made all the same.
-        Pattern done =
-                Pattern.compile(
-                        "(?m)^Member |already exists|member not found|promote a learner member$");
-        tools().until("etcdctl member " + args, text -> done.matcher(text).find());
+        changeThrough("$ETCDCTL_ENDPOINTS", args);
+    }
+
+    void changeThrough(String endpoints, String args) throws IOException {
+        // A request that times out may still make the change, and then etcd may never answer a
+        // second one: it has lost its quorum, or the endpoint is gone.
+        List<Object> before = recordedMembers();
+        tools().until(
+                        "ETCDCTL_ENDPOINTS=%s etcdctl member %s".formatted(endpoints, args),
+                        text -> text.startsWith("Member ") || !recordedMembers().equals(before));
+    }
+
+    private List<Object> recordedMembers() {
+        return List.of(Remembered.read(data).slots(), MemberFile.unstarted(data).size());
+    }
+
+    /** Returns the member's ID. */
+    String makeLeader(String name) throws IOException {
+        String id = id(name);
+        tools().until("etcdctl move-leader " + id, text -> text.contains("transferred"));
+        return id;
     }
 
     /** A column of {@code member list}. */
@@ -167,7 +190,9 @@ final class MemberLab implements AutoCloseable {
                         text -> text.contains(" created") || text.contains("already exists"));
         written.add("configmap/" + name);
         assertThat(
-                        tools().until("kubectl get configmaps -o name", text -> text.contains(name))
+                        tools().until(
+                                        "kubectl --request-timeout=10s get configmaps -o name",
+                                        text -> text.contains(name))
                                 .lines())
                 .containsAll(written);
     }
@@ -184,7 +209,7 @@ final class MemberLab implements AutoCloseable {
                                     .map(line -> line.split(", ", -1))
                                     .toList();
                     assertThat(rows.stream().map(row -> row[2])).containsExactlyInAnyOrder(names);
-                    assertThat(rows.stream().map(row -> row[4]))
+                    assertThat(rows.stream().map(row -> row[CLIENT_URL]))
                             .containsExactlyInAnyOrder(
                                     tools().variables()
                                             .getOrDefault("ETCDCTL_ENDPOINTS", "")

@@ -7,6 +7,7 @@ import io.jarnetes.launcher.cli.LogsCommand;
 import io.jarnetes.launcher.cli.SnapshotCommand;
 import io.jarnetes.launcher.cli.UpCommand;
 import io.jarnetes.launcher.directory.MemberData;
+import io.jarnetes.launcher.directory.MemberFile;
 import io.jarnetes.launcher.snapshot.SnapshotFile;
 import io.jarnetes.os.Folders;
 import io.jarnetes.tests.support.Eventually;
@@ -35,6 +36,8 @@ class MembersTest {
                     new Scenario("scale", 1, MembersTest::growAndShrink),
                     new Scenario("second", 1, MembersTest::addWithoutAQuorum),
                     new Scenario("learner", 1, MembersTest::promoteWithCrashes),
+                    new Scenario("last", 1, MembersTest::crashWhileTheLeaderOfTwoLeaves),
+                    new Scenario("records", 1, MembersTest::loseTheRecordsAndThenAllData),
                     new Scenario("typo", 1, MembersTest::loseTheQuorumToATypo));
 
     @TestFactory
@@ -57,9 +60,7 @@ class MembersTest {
     }
 
     private static void replaceTheLeader(MemberLab lab) throws Exception {
-        String id = lab.id("etcd-1");
-        lab.tools().until("etcdctl move-leader " + id, text -> text.contains("transferred"));
-        lab.change("remove " + id);
+        lab.change("remove " + lab.makeLeader("etcd-1"));
         lab.write();
         lab.add("etcd-1", "");
         lab.followAdvice("etcd-1", "old member's data");
@@ -76,7 +77,7 @@ class MembersTest {
     }
 
     private static void replaceWithCrashes(MemberLab lab) throws Exception {
-        String url = lab.listed("etcd-3", 3);
+        String url = lab.listed("etcd-3", MemberLab.PEER_URL);
         lab.member("stop", "etcd-3");
         lab.change("remove " + lab.id("etcd-3"));
         lab.crash();
@@ -104,7 +105,7 @@ class MembersTest {
         lab.awaitConsole("state", "\"status\":\"ok\"");
         for (String name : List.of("etcd-2", "etcd-3", "etcd-5", "etcd-9")) {
             lab.add(name, "");
-            assertThat(lab.member("start", name)).contains(lab.listed(name, 4));
+            assertThat(lab.member("start", name)).contains(lab.listed(name, MemberLab.CLIENT_URL));
             lab.write();
         }
         lab.expect("etcd-1", "etcd-2", "etcd-3", "etcd-5", "etcd-9");
@@ -121,7 +122,9 @@ class MembersTest {
                 .containsOnlyOnce("Serving securely");
         assertThat(lab.run(new UpCommand(), "--print-commands"))
                 .containsOnlyOnce("--name=etcd-")
-                .contains("--name=etcd-5", "--etcd-servers=" + lab.listed("etcd-5", 4) + " ");
+                .contains(
+                        "--name=etcd-5",
+                        "--etcd-servers=" + lab.listed("etcd-5", MemberLab.CLIENT_URL) + " ");
         lab.run(new SnapshotCommand(), "save", "one");
         lab.run(new SnapshotCommand(), "restore", "one");
         assertThat(lab.data().resolve("etcd-1")).doesNotExist();
@@ -132,7 +135,8 @@ class MembersTest {
         lab.add("infra2", "");
         lab.crash();
         lab.await("member start etcd-2");
-        assertThat(lab.run(new SnapshotCommand(), "save")).contains("saved revision");
+        assertThat(lab.run(new SnapshotCommand(), "save"))
+                .contains("too few members run", "saved revision");
         lab.member("slow", "etcd-1");
         lab.followAdvice("infra2", "names etcd's members etcd-N");
         Eventually.until(
@@ -155,6 +159,38 @@ class MembersTest {
         lab.change("remove " + lab.id("etcd-1"));
         lab.crash();
         lab.expect("etcd-4");
+    }
+
+    /** The delay usually keeps etcd-2 from hearing of the commit before the crash. */
+    private static void crashWhileTheLeaderOfTwoLeaves(MemberLab lab) throws Exception {
+        lab.add("etcd-2", "");
+        lab.member("start", "etcd-2");
+        lab.expect("etcd-1", "etcd-2");
+        String id = lab.makeLeader("etcd-1");
+        lab.member("slow", "etcd-1", "etcd-2");
+        lab.changeThrough(lab.listed("etcd-1", MemberLab.CLIENT_URL), "remove " + id);
+        lab.crash();
+        lab.expect("etcd-2");
+    }
+
+    /** Only the folder of the removed etcd-1 leads to etcd-2, and only that leads to etcd-3. */
+    private static void loseTheRecordsAndThenAllData(MemberLab lab) throws Exception {
+        lab.add("etcd-2", "");
+        lab.member("start", "etcd-2");
+        lab.change("remove " + lab.id("etcd-1"));
+        lab.expect("etcd-2");
+        lab.add("etcd-3", "");
+        lab.member("start", "etcd-3");
+        lab.expect("etcd-2", "etcd-3");
+        Files.delete(lab.data().resolve("jarnetes.members"));
+        lab.crash();
+        lab.expect("etcd-2", "etcd-3");
+        lab.member("kill", "etcd-2", "etcd-3");
+        for (Path folder : MemberFile.folders(lab.data())) {
+            Folders.delete(folder);
+        }
+        lab.crash();
+        lab.await("this is a new, empty cluster");
     }
 
     private static void loseTheQuorumToATypo(MemberLab lab) throws Exception {
