@@ -58,7 +58,7 @@ final class EtcdStart {
     void await(CompletableFuture<Void> stop) throws IOException {
         long began = System.nanoTime();
         EtcdStartTimeout timeout = new EtcdStartTimeout(urls, Watchdog.clock(), Load::stretch);
-        Set<Boolean> warned = new HashSet<>();
+        Set<String> warned = new HashSet<>();
         AtomicBoolean answered = new AtomicBoolean();
         // Closing the connection ends a call that still waits for an answer.
         stop.thenRun(() -> {
@@ -78,32 +78,36 @@ final class EtcdStart {
                 if (stop.isDone()) {
                     continue;
                 }
-                boolean refused = e.isRefusal();
                 if (timeout.isOver()) {
                     throw new IOException(
                             "etcd at "
                                     + endpoints
-                                    + (refused ? " refuses the API server" : " does not answer")
+                                    + (e.isRefusal()
+                                            ? " refuses the API server"
+                                            : " does not answer")
                                     + ": time ran out after "
                                     + timeout.waited().toSeconds()
                                     + " s: "
                                     + e.getMessage(),
                             e);
                 }
-                if (System.nanoTime() - began > SILENCE.toNanos() && warned.add(refused)) {
-                    log.error(
-                            refused
-                                    ? "Waiting for etcd, which refuses the API server's requests"
-                                    : "Waiting for etcd, which doesn't answer: start it, or correct"
-                                            + " --etcd-servers",
-                            "endpoints",
-                            endpoints,
-                            "err",
-                            e.getMessage());
+                String warning = warning(e);
+                if (System.nanoTime() - began > SILENCE.toNanos() && warned.add(warning)) {
+                    log.error(warning, "endpoints", endpoints, "err", e.getMessage());
                 }
                 pause();
             }
         }
+    }
+
+    private static String warning(StorageException failure) {
+        if (failure.isRefusal()) {
+            return "Waiting for etcd, which refuses the API server's requests";
+        }
+        if (String.valueOf(failure.getMessage()).contains(" tls: ")) {
+            return "Waiting for etcd, because the TLS handshake fails: check --etcd-cafile, --etcd-certfile and --etcd-keyfile";
+        }
+        return "Waiting for etcd, which doesn't answer: start it, or correct --etcd-servers";
     }
 
     private static void pause() throws IOException {

@@ -1,11 +1,13 @@
 package io.jarnetes.etcd.client.grpc;
 
 import io.grpc.Status;
+import io.jarnetes.base.tls.TlsFailures;
 import io.jarnetes.net.Urls;
 import io.netty.handler.codec.DecoderException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Objects;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +52,10 @@ public record Address(
                         ? cause.getCause()
                         : cause;
         String why =
-                Objects.requireNonNullElse(inner.getMessage(), inner.getClass().getSimpleName());
+                inner instanceof SSLException tls
+                        ? TlsFailures.text(tls)
+                        : Objects.requireNonNullElse(
+                                inner.getMessage(), inner.getClass().getSimpleName());
         return Status.UNAVAILABLE
                 .withDescription(what + " etcd at " + authority + ": " + why)
                 .withCause(inner);

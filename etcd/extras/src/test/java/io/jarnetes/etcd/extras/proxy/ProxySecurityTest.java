@@ -83,7 +83,10 @@ class ProxySecurityTest extends ProxiedMember {
         URI other = proxy("--cert-file=" + cert, "--key-file=" + key);
         ManagedChannel strict = connect(proxyOf(other, "--cacert=" + ca));
         var waiting = KVGrpc.newFutureStub(strict).put(put("a", "1"));
-        awaitLog("can't connect to etcd at " + other.getAuthority());
+        awaitLog(
+                "can't connect to etcd at "
+                        + other.getAuthority()
+                        + ": tls: failed to verify certificate: x509: ");
         assertThat(waiting.isDone()).isFalse();
         assertThat(get(connect(proxyOf(other, "--insecure-skip-tls-verify")), "a", false))
                 .isEqualTo("none");
