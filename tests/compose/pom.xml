@@ -28,7 +28,10 @@
   <profiles>
     <profile>
       <id>integration</id>
-      <!-- Lessons have time limits of a few seconds, so they run after the other suites. -->
+      <!--
+        These tests run after the other suites, because lessons have time limits of a few seconds,
+        and the tutorials expect an engine without other containers.
+      -->
       <dependencies>
         <dependency>
           <groupId>io.jarnetes</groupId>
@@ -47,6 +50,13 @@
         <dependency>
           <groupId>io.jarnetes</groupId>
           <artifactId>tests-packages</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.jarnetes</groupId>
+          <artifactId>tests-platforms</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>
