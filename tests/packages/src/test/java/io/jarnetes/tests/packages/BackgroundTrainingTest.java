@@ -46,7 +46,8 @@ class BackgroundTrainingTest {
 
     @AfterEach
     void killTheServers() {
-        servers.forEach(Process::destroyForcibly);
+        // A server that still writes would keep the test's folder from being deleted.
+        servers.forEach(server -> server.destroyForcibly().onExit().join());
         awaitTheEnd();
     }
 
