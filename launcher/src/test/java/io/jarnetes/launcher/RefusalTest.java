@@ -1,14 +1,21 @@
 package io.jarnetes.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.launcher.cli.EnvCommand;
 import io.jarnetes.launcher.cli.PkiCommand;
 import io.jarnetes.launcher.cli.UpCommand;
 import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.keys.ClusterPki;
+import io.jarnetes.launcher.manifests.ManifestWriter;
+import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.up.ClusterSetup;
+import io.jarnetes.os.Folders;
+import io.jarnetes.pki.PkiDirectory;
+import io.jarnetes.pki.Profiles;
 import io.jarnetes.tests.support.TestPorts;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -18,6 +25,11 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -251,5 +263,31 @@ class RefusalTest {
     void nothingRuns() throws Exception {
         assertThat(refusal(new EnvCommand(), "--data-dir=" + dir))
                 .startsWith("no control plane is ready on");
+    }
+
+    @Test
+    void anExpiredCertificateFailsAJavaStartButAnUnusedFileDoesNot() throws Exception {
+        UpOptions options = UpOptions.ephemeral(dir).withMembers(1);
+        prepare(options);
+        ClusterPki cluster = ClusterPki.ofLastStart(dir);
+        Files.writeString(cluster.directory().certificate("node-0"), "hello");
+        assertThat(cluster.faults(false)).hasSize(1);
+        assertThat(cluster.blockingFaults(false)).isEmpty();
+
+        Clock past = Clock.fixed(Instant.EPOCH, ZoneOffset.UTC);
+        new PkiDirectory(dir.resolve("pki"), past, new SecureRandom())
+                .addNames(Profiles.kubeApiServer(List.of()), Duration.ofDays(1));
+        assertThatThrownBy(() -> ControlPlane.start(options, Progress.silent()).close())
+                .hasMessageContainingAll(
+                        "kube-api-server.crt expired on", "; run `jarnetes pki repair");
+    }
+
+    @Test
+    void manifestsWithoutTheirStateFolder() throws Exception {
+        prepare(UpOptions.ephemeral(dir));
+        new ManifestWriter(new Manifests(dir)).update("etcd-1", "etcd", List.of());
+        Folders.delete(dir.resolve("static-pods"));
+        assertThat(refusal(new UpCommand(), "--ephemeral-ports", "--data-dir=" + dir))
+                .contains("start with --static-pods");
     }
 }

@@ -26,8 +26,9 @@ public final class PkiCheck {
     /**
      * @param owner the name of the profile, or the file name of the CA
      * @param text names the file, and never quotes a key
+     * @param spare whether the file is only the source of a kubeconfig, which still works
      */
-    public record Fault(String owner, String text) {}
+    public record Fault(String owner, String text, boolean spare) {}
 
     /**
      * @param server the API server's URL
@@ -51,15 +52,26 @@ public final class PkiCheck {
                     try {
                         List<X509Certificate> trusted = requireAuthority(authority);
                         for (Profile profile : signed) {
-                            pair(profile, trusted)
-                                    .or(() -> kubeconfig(profile, trusted))
-                                    .ifPresent(text -> faults.add(new Fault(profile.name(), text)));
+                            fault(profile, trusted).ifPresent(faults::add);
                         }
                     } catch (PkiException e) {
-                        faults.add(new Fault(authority.file(), String.valueOf(e.getMessage())));
+                        faults.add(
+                                new Fault(authority.file(), String.valueOf(e.getMessage()), false));
                     }
                 });
         return faults;
+    }
+
+    private Optional<Fault> fault(Profile profile, List<X509Certificate> trusted) {
+        Optional<String> inKubeconfig = kubeconfig(profile, trusted);
+        // Health checks read the administrator's key and certificate directly.
+        boolean spare =
+                inKubeconfig.isEmpty()
+                        && PkiDirectory.hasKubeconfig(profile)
+                        && !PkiDirectory.isAdministrator(profile);
+        return pair(profile, trusted)
+                .or(() -> inKubeconfig)
+                .map(text -> new Fault(profile.name(), text, spare));
     }
 
     Optional<String> authority(Profile.Authority authority) {

@@ -72,6 +72,19 @@ public record ClusterPki(UpOptions options, CommandLines lines) {
                 .faults(profiles(List.of()));
     }
 
+    /** The faults in files that a component reads. */
+    public List<PkiCheck.Fault> blockingFaults(boolean thorough) {
+        return faults(thorough).stream()
+                .filter(fault -> !fault.spare() && isUsed(fault.owner()))
+                .toList();
+    }
+
+    private boolean isUsed(String owner) {
+        return owner.equals("kube-proxy")
+                ? options.workers().enabled()
+                : !(owner.contains("etcd") && options.insecureEtcd());
+    }
+
     /**
      * @param report gets a line for each repair
      */

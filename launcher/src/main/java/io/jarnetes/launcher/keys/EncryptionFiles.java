@@ -2,6 +2,8 @@ package io.jarnetes.launcher.keys;
 
 import io.jarnetes.apiserver.server.storage.encryption.Encryption;
 import io.jarnetes.base.output.Sentence;
+import io.jarnetes.inspect.backup.BackupFile;
+import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.PrivateFile;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.Swap;
@@ -23,6 +25,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 /**
  * The encryption configuration of a data directory, and copies of its earlier versions. The copies
@@ -41,10 +45,12 @@ public final class EncryptionFiles {
             Pattern.compile("resources:\\s*(-\\s*secrets|\\[secrets])[\\s,]*providers");
 
     private final Path pki;
+    private final Path snapshots;
     private final Path inUse;
 
     public EncryptionFiles(Path dir, Remembered remembered) {
         this.pki = dir.resolve("pki");
+        this.snapshots = DataDirectory.snapshots(dir);
         this.inUse = remembered.encryptionConfig();
     }
 
@@ -63,11 +69,11 @@ public final class EncryptionFiles {
 
     /** The copies of earlier configurations, newest first. */
     public List<Path> copies() {
-        return list(name -> name.startsWith(FORMER) && name.endsWith(".yaml"));
+        return list(pki, name -> name.startsWith(FORMER) && name.endsWith(".yaml"));
     }
 
-    private List<Path> list(Predicate<String> names) {
-        try (Stream<Path> files = Folders.list(pki)) {
+    private static List<Path> list(Path folder, Predicate<String> names) {
+        try (Stream<Path> files = Folders.list(folder)) {
             return files.filter(file -> names.test(String.valueOf(file.getFileName())))
                     .sorted(Comparator.comparingLong(file -> -file.toFile().lastModified()))
                     .toList();
@@ -115,9 +121,15 @@ public final class EncryptionFiles {
                         text -> FOR_SECRETS.matcher(text).replaceAll("").contains("providers"));
     }
 
-    /** The keys in all known files, including the user's own copies in {@code pki}. */
+    /**
+     * The keys in all known files, including the user's own copies in {@code pki}, and snapshots.
+     */
     public List<byte[]> keys() {
-        return known().flatMap(text -> SECRET.matcher(text).results())
+        return Stream.concat(
+                        known(),
+                        list(snapshots, name -> name.endsWith(".zip")).stream()
+                                .map(EncryptionFiles::textInSnapshot))
+                .flatMap(text -> SECRET.matcher(text).results())
                 .map(found -> found.group(1))
                 .distinct()
                 .map(secret -> Base64.getDecoder().decode(secret))
@@ -126,8 +138,20 @@ public final class EncryptionFiles {
 
     private Stream<String> known() {
         return Stream.concat(
-                        Stream.of(inUse), list(name -> name.contains("encryption-config")).stream())
+                        Stream.of(inUse),
+                        list(pki, name -> name.contains("encryption-config")).stream())
                 .map(EncryptionFiles::text);
+    }
+
+    private static String textInSnapshot(Path file) {
+        try (ZipFile zip = new ZipFile(file.toFile())) {
+            ZipEntry entry = zip.getEntry(BackupFile.ENCRYPTION);
+            return entry == null
+                    ? ""
+                    : SavedText.decodeLeniently(zip.getInputStream(entry).readAllBytes());
+        } catch (IOException e) {
+            return "";
+        }
     }
 
     private static String text(Path file) {

@@ -231,6 +231,6 @@ public record Manifest(Path file, String text, ObjectNode pod, String error) {
 
     /** Whether this is an API server without encryption keys. */
     public boolean lacksEncryption() {
-        return program().equals("kube-apiserver") && flag("encryption-provider-config").isEmpty();
+        return program().equals("kube-apiserver") && flag(Manifests.ENCRYPTION).isEmpty();
     }
 }

@@ -155,12 +155,25 @@ public record ManifestReview(Manifests manifests) {
                             case "etcd-cafile",
                                     "etcd-certfile",
                                     "etcd-keyfile",
+                                    "client-ca-file",
+                                    "tls-cert-file",
+                                    "trusted-ca-file",
+                                    "cert-file",
+                                    "peer-trusted-ca-file",
+                                    "peer-cert-file",
                                     "kubeconfig",
                                     "secure-port",
                                     "leader-elect-identity" ->
                                     true;
                             default -> false;
                         });
+    }
+
+    /** Whether a recent edit changes which clients the API server accepts. */
+    public boolean changesAccess(Manifest manifest) {
+        return manifest.key().equals("kube-apiserver")
+                && manifest.differingFlags(lastHealthy(manifest)).stream()
+                        .anyMatch(flag -> flag.matches("authorization-.*|client-ca-file"));
     }
 
     private static List<String> urls(Manifest manifest, String flag) {

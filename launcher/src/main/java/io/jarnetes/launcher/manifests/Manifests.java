@@ -52,6 +52,16 @@ public record Manifests(Path dir) {
         }
     }
 
+    /** Refuses a start that would ignore our manifests, which may point etcd at other data. */
+    public void requireUnused() {
+        if (Files.exists(folder())
+                && files().stream().anyMatch(file -> !file.originalId().isEmpty())) {
+            throw new UserException(
+                    "this cluster had static Pods, but %s is missing; start with --static-pods, or move %s away to ignore the manifests"
+                            .formatted(dir.resolve(STATE), folder()));
+        }
+    }
+
     boolean inLab() {
         return Files.exists(state("lab"));
     }

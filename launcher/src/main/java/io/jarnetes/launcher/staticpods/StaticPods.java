@@ -21,6 +21,7 @@ import io.jarnetes.launcher.manifests.ManifestReview;
 import io.jarnetes.launcher.manifests.ManifestWriter;
 import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.network.ApiProbe;
+import io.jarnetes.launcher.status.AccessProbe;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import io.jarnetes.launcher.timeout.StopSignal;
@@ -290,17 +291,20 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
                 HealthCheck.of(manifests.dir(), Remembered.read(manifests.dir())).all()) {
             Active each = asked.get(row.name());
             if (each != null && each.runs()) {
-                probed(each, row, row.healthy() && !cannotReadSecrets(each.manifest()));
+                probed(each, row, row.healthy() && servesClients(each.manifest()));
             }
         }
     }
 
-    private boolean cannotReadSecrets(Manifest manifest) {
-        if (!manifest.lacksEncryption()) {
-            return false;
+    /** A healthy API server may still be unable to read Secrets, or refuse the other components. */
+    private boolean servesClients(Manifest manifest) {
+        boolean changesAccess = new ManifestReview(manifests).changesAccess(manifest);
+        if (!manifest.lacksEncryption() && !changesAccess) {
+            return true;
         }
         try (Survey survey = new Survey(manifests.dir(), Remembered.read(manifests.dir()))) {
-            return !survey.get(ApiProbe.READS_SECRETS).ok();
+            return (!manifest.lacksEncryption() || survey.get(ApiProbe.READS_SECRETS).ok())
+                    && (!changesAccess || AccessProbe.run(survey).accepted());
         }
     }
 

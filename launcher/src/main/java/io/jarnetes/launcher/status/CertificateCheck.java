@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.status;
 
-import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.keys.ClusterPki;
 import io.jarnetes.pki.PkiCheck;
 import java.nio.file.Path;
@@ -51,19 +50,6 @@ final class CertificateCheck {
                                 List.of(
                                         cures.jarnetes("pki", "repair"),
                                         cures.jarnetes("member", "restart")))));
-    }
-
-    /** Whether a component needs one of the faulty files. */
-    static boolean blocks(Path dir) {
-        ClusterPki cluster = ClusterPki.ofLastStart(dir);
-        return cluster.faults(true).stream()
-                .anyMatch(fault -> isNeeded(fault.owner(), cluster.options()));
-    }
-
-    private static boolean isNeeded(String owner, UpOptions options) {
-        return owner.equals("kube-proxy")
-                ? options.workers().enabled()
-                : !(owner.contains("etcd") && options.insecureEtcd());
     }
 
     private static String effect(String owner) {

@@ -4,6 +4,7 @@ import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.cluster.Switches;
 import io.jarnetes.launcher.cluster.WorkerLines;
+import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.node.ControlPlaneNode;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,12 +20,12 @@ record ComponentCheck(Evidence seen, Findings found) {
      */
     void stopped() {
         for (ComponentStatus status : seen.statuses()) {
-            if (!status.name().startsWith("etcd-")) {
+            if (!MemberSlot.isName(status.name())) {
                 onPurpose(status.name(), effect(status.name()), true);
             }
         }
         for (String name : seen.faults().keySet()) {
-            if (!name.startsWith("etcd-") && !found.explains(Switches.NODES)) {
+            if (!MemberSlot.isName(name) && !found.explains(Switches.NODES)) {
                 onPurpose(
                         name, "Pods on it don't start, and are evicted after some minutes", false);
             }
@@ -34,7 +35,7 @@ record ComponentCheck(Evidence seen, Findings found) {
     /** Reports components that have crashed, except etcd's members. */
     void crashed() {
         for (ComponentStatus status : seen.statuses()) {
-            if (!status.name().startsWith("etcd-") && !isVictim(status)) {
+            if (!MemberSlot.isName(status.name()) && !isVictim(status)) {
                 crashed(status.name(), effect(status.name()), true);
             }
         }

@@ -2,10 +2,12 @@ package io.jarnetes.launcher.status;
 
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.launcher.cluster.ComponentHealth;
+import io.jarnetes.launcher.cluster.MemberAnswers;
 import io.jarnetes.launcher.cluster.StatusTable;
 import io.jarnetes.launcher.cluster.Survey;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.keys.ClusterPki;
 import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.network.ApiProbe;
 import java.nio.file.Path;
@@ -79,7 +81,10 @@ public final class Diagnosis {
 
     private void check(List<Finding> certificates, boolean membersData) {
         for (Finding finding : certificates) {
-            found.add(finding, CertificateCheck.blocks(seen.cures().dir()));
+            rescueLastCopy();
+            found.add(
+                    finding,
+                    !ClusterPki.ofLastStart(seen.cures().dir()).blockingFaults(true).isEmpty());
         }
         Optional<Manifests> manifests = Manifests.of(seen.cures().dir());
         if (manifests.isPresent()) {
@@ -89,6 +94,21 @@ public final class Diagnosis {
             checkServers(membersData);
         }
         reportUnexplained();
+    }
+
+    /**
+     * The repair of certificates restarts etcd, so data that is only in deleted files must be saved
+     * first.
+     */
+    private void rescueLastCopy() {
+        List<MemberAnswers> members = seen.survey().members();
+        if (members.stream().noneMatch(each -> MemberData.exists(each.member().folder()))) {
+            members.stream()
+                    .filter(MemberAnswers::answers)
+                    .findFirst()
+                    .map(new MemberRepairs(seen, ListedMembers.newest(members))::rescue)
+                    .ifPresent(found::add);
+        }
     }
 
     private void checkServers(boolean membersData) {

@@ -173,7 +173,7 @@ final class EncryptionCheck {
     }
 
     private String unrecoverable(String what) {
-        return "if an earlier start had --kube-apiserver-arg=encryption-provider-config, restart with that flag instead of repairing. %s can't be recovered without the lost key; if you have its file, first copy it to %s.old"
+        return "if a flag or manifest used to name another --encryption-provider-config, go back to that file instead of repairing. %s can't be recovered without the lost key; if you have its file, first copy it to %s.old"
                 .formatted(what, files.usual());
     }
 

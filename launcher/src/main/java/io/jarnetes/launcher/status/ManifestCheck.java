@@ -42,54 +42,72 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
                             manifest == null ? manifests.file(name) : manifest.file(),
                             true);
                 }
-            } else if (manifest.lacksEncryption()
-                    && !new ManifestReview(manifests).recentEdits(manifest).isEmpty()
-                    && seen.survey().get(ApiProbe.READY).ok()
-                    && !seen.survey().get(ApiProbe.READS_SECRETS).ok()) {
-                found.explain(name);
-                found.add(
-                        new Finding(
-                                "manifest",
-                                manifest.fileName() + " has no --encryption-provider-config",
-                                List.of("the API server can't read the encrypted Secrets"),
-                                List.of(
-                                        ShellSyntax.current()
-                                                .copy(
-                                                        manifests.lastHealthy(name),
-                                                        manifest.file()))),
-                        true);
-            } else if (seen.table().healthy()) {
-                // The component may not have restarted with the edit yet.
-                if (!new ManifestReview(manifests).recentEdits(manifest).isEmpty()) {
-                    found.add(
-                            new Finding(
-                                    "starting",
-                                    manifest.fileName()
-                                            + " has changed, and its component hasn't passed a health check since",
-                                    List.of(),
-                                    List.of(seen.cures().jarnetes("status"))));
-                }
             } else {
-                if (blameEdits && !healthy(name)) {
-                    checkEdits(name, manifest);
-                }
-                // A component can be healthy with a flag that breaks the others.
-                if (!found.explains(name)) {
-                    new ManifestWriter(manifests)
-                            .describeOverrides(manifest)
-                            .ifPresent(seen.table()::remark);
-                }
+                checkValid(name, manifest, blameEdits);
             }
         }
     }
 
-    private void checkEdits(String name, Manifest manifest) {
+    private void checkValid(String name, Manifest manifest, boolean blameEdits) {
         String edits = String.join(", ", new ManifestReview(manifests).recentEdits(manifest));
-        ComponentStatus status = seen.status(name);
-        if (edits.isEmpty() || status.state() == State.STOPPED || !seen.fault(name).isEmpty()) {
+        if (!edits.isEmpty() && blameEdits) {
+            if (!healthy(name)) {
+                checkEdits(name, manifest, edits);
+            } else {
+                checkClients(manifest, edits);
+            }
+        }
+        if (found.explains(name)) {
             return;
         }
-        String afterEdit = " after an edit of %s (%s)".formatted(manifest.fileName(), edits);
+        if (!seen.table().healthy()) {
+            // A component can be healthy with a flag that breaks the others.
+            new ManifestWriter(manifests)
+                    .describeOverrides(manifest)
+                    .ifPresent(seen.table()::remark);
+        } else if (!edits.isEmpty()) {
+            // The component may not have restarted with the edit yet.
+            found.add(
+                    new Finding(
+                            "starting",
+                            manifest.fileName()
+                                    + " has changed, and its component hasn't passed a health check since",
+                            List.of(),
+                            List.of(seen.cures().jarnetes("status"))));
+        }
+    }
+
+    /** Finds edits with which the API server is healthy, but fails its clients. */
+    private void checkClients(Manifest manifest, String edits) {
+        if (new ManifestReview(manifests).changesAccess(manifest)
+                && AccessProbe.run(seen.survey()).refused()) {
+            report(
+                    manifest.key(),
+                    "the API server refuses the other components" + afterEdit(manifest, edits),
+                    "no Pods are created or scheduled",
+                    manifest.file(),
+                    true);
+        } else if (manifest.lacksEncryption() && !seen.survey().get(ApiProbe.READS_SECRETS).ok()) {
+            // This mustn't fail a start. Afterwards, it hides the findings that follow from it.
+            report(
+                    manifest.key(),
+                    manifest.fileName() + " has no --encryption-provider-config",
+                    "the API server can't read the encrypted Secrets",
+                    manifest.file(),
+                    seen.wasReady());
+        }
+    }
+
+    private static String afterEdit(Manifest manifest, String edits) {
+        return " after an edit of %s (%s)".formatted(manifest.fileName(), edits);
+    }
+
+    private void checkEdits(String name, Manifest manifest, String edits) {
+        ComponentStatus status = seen.status(name);
+        if (status.state() == State.STOPPED || !seen.fault(name).isEmpty()) {
+            return;
+        }
+        String afterEdit = afterEdit(manifest, edits);
         // A component in a crash loop is briefly RUNNING, so also check its last error.
         boolean blamed =
                 Stream.of(edits.split("[ ,=]"))
@@ -101,8 +119,7 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
                     name + " fails" + afterEdit + ": " + status.lastReason(),
                     manifest.file(),
                     true);
-        } else if (MemberSlot.isName(name)
-                || healthy(name.equals("kube-apiserver") ? "etcd-.*" : "kube-apiserver")) {
+        } else if (!hasOtherCause(name, manifest)) {
             // After any other kind of edit, the component may just be slow to start.
             add(
                     name,
@@ -110,6 +127,19 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
                     manifest.file(),
                     new ManifestReview(manifests).mayDisconnect(manifest));
         }
+    }
+
+    /** Whether a running component would be unhealthy even without the edit. */
+    private boolean hasOtherCause(String name, Manifest manifest) {
+        if (!MemberSlot.isName(name)) {
+            return !healthy(name.equals("kube-apiserver") ? "etcd-.*" : "kube-apiserver");
+        }
+        String unrelated =
+                new ManifestReview(manifests).mayDisconnect(manifest)
+                        ? "alarm .*"
+                        : "alarm .*|no leader";
+        return seen.table().rows().stream()
+                .anyMatch(row -> row.name().equals(name) && row.health().matches(unrelated));
     }
 
     private boolean healthy(String names) {
@@ -121,13 +151,6 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
     }
 
     private void add(String name, String cause, Path file, boolean certain) {
-        ShellSyntax shell = ShellSyntax.current();
-        List<String> commands = new ArrayList<>();
-        if (Files.notExists(manifests.folder())
-                && found.all().stream().noneMatch(each -> each.kind().equals("manifest"))) {
-            commands.add("mkdir " + shell.quoted(manifests.folder()));
-        }
-        commands.add(shell.copy(manifests.lastHealthy(name), file));
         boolean member = MemberSlot.isName(name);
         CommandLines lines = seen.survey().lines();
         List<String> voters =
@@ -142,7 +165,18 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
                 !member
                         ? ComponentCheck.effect(name)
                         : needed ? "etcd can't serve the API server" : "etcd lacks a member";
+        report(name, cause, effect, file, certain && needed);
+    }
+
+    private void report(String name, String cause, String effect, Path file, boolean blocks) {
+        ShellSyntax shell = ShellSyntax.current();
+        List<String> commands = new ArrayList<>();
+        if (Files.notExists(manifests.folder())
+                && found.all().stream().noneMatch(each -> each.kind().equals("manifest"))) {
+            commands.add("mkdir " + shell.quoted(manifests.folder()));
+        }
+        commands.add(shell.copy(manifests.lastHealthy(name), file));
         found.explain(name);
-        found.add(new Finding("manifest", cause, List.of(effect), commands), certain && needed);
+        found.add(new Finding("manifest", cause, List.of(effect), commands), blocks);
     }
 }

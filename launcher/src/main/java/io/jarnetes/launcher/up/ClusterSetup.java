@@ -56,6 +56,8 @@ public final class ClusterSetup {
             check(directory, options);
             if (staticPods || Manifests.of(directory.path()).isPresent()) {
                 ManifestRules.check(options);
+            } else {
+                new Manifests(directory.path()).requireUnused();
             }
             Staging.cleanUp(directory.path());
             UpOptions placed =

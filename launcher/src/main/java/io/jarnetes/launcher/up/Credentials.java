@@ -7,7 +7,9 @@ import io.jarnetes.launcher.keys.ClusterPki;
 import io.jarnetes.launcher.keys.EncryptionFiles;
 import io.jarnetes.launcher.network.BindAddress;
 import io.jarnetes.launcher.network.Hosts;
+import io.jarnetes.launcher.status.Cures;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.pki.PkiCheck;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.pki.PkiException;
 import io.jarnetes.pki.PkiOptions;
@@ -135,6 +137,19 @@ public final class Credentials {
 
     private void addNames() {
         lackingNames().forEach(server -> pki.addNames(server, pkiOptions.validity()));
+    }
+
+    /** Fails at once if a certificate that a component needs has expired. */
+    void requireUnexpired() {
+        for (PkiCheck.Fault fault : cluster.blockingFaults(false)) {
+            if (fault.text().contains(" expired on ")) {
+                throw new UserException(
+                        "%s; run `%s`"
+                                .formatted(
+                                        fault.text(),
+                                        new Cures(options.dataDir()).jarnetes("pki", "repair")));
+            }
+        }
     }
 
     boolean hasFaults() {

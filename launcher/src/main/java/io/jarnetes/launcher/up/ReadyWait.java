@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.up;
 
+import io.jarnetes.base.Load;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
@@ -16,6 +17,7 @@ import io.jarnetes.launcher.status.Finding;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.text.pem.TlsException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -37,6 +39,8 @@ public record ReadyWait(
 
     /** A broken cluster is polled less often, because it may stay broken for hours. */
     private static final long BROKEN_POLL_NANOS = 300_000_000;
+
+    private static final Duration STABLE_RUN = Duration.ofSeconds(1);
 
     /**
      * @param launched when the components were started
@@ -118,7 +122,7 @@ public record ReadyWait(
                                 since,
                                 watch);
                 while (!over.isDone() && certificates.equals(certificateDates())) {
-                    if (readiness.look() && components.waiting().isEmpty()) {
+                    if (readiness.look() && noCrashLoop(over)) {
                         reportFaultyKeys(api, watch);
                         return !over.isDone();
                     }
@@ -144,5 +148,21 @@ public record ReadyWait(
                 shown.notice("%s; `%s` prints the repair".formatted(finding.cause(), status));
             }
         }
+    }
+
+    /**
+     * A component in a crash loop is briefly RUNNING, and its Nodes may still be Ready from the
+     * last start. So a component that has crashed before must keep running for a moment.
+     */
+    private boolean noCrashLoop(CompletableFuture<?> over) {
+        if (components.statuses().stream().anyMatch(status -> status.restarts() > 0)) {
+            long end = System.nanoTime() + Load.stretch(STABLE_RUN).toNanos();
+            while (System.nanoTime() - end < 0
+                    && !over.isDone()
+                    && components.waiting().isEmpty()) {
+                LockSupport.parkNanos(POLL_NANOS);
+            }
+        }
+        return components.waiting().isEmpty();
     }
 }

@@ -257,6 +257,9 @@ public final class RunningCluster implements AutoCloseable {
                                     && (staticPods == null || !staticPods.isEdited(name))));
         }
         if (!directory.isFresh()) {
+            if (notReady == null) {
+                credentials.requireUnexpired();
+            }
             credentials.startCheck();
         }
         launched = Instant.now();

@@ -155,6 +155,7 @@ class ManifestsTest {
         "etcd-servers, https://localhost:1, false",
         "listen-client-urls, https://127.0.0.1:2, true",
         "etcd-servers, http://127.0.0.1:1, true",
+        "trusted-ca-file, /other.crt, true",
         "etcd-cafile, /other.crt, true"
     })
     void onlyAnEditOfAConnectionExplainsAStalledStart(String flag, String value, boolean explains)
