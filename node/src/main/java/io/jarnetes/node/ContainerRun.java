@@ -122,6 +122,10 @@ public final class ContainerRun extends OutputStream {
         return !isRunning() && crashed;
     }
 
+    public Instant started() {
+        return started;
+    }
+
     String id() {
         return id;
     }

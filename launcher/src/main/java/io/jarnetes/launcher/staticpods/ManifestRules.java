@@ -53,6 +53,9 @@ public final class ManifestRules {
                         .filter(each -> !each.name().equals(manifest.key()))
                         .toList();
         if (!folder.equals(manifests.dir().resolve(manifest.key()))) {
+            if (folder.endsWith("member") && MemberData.exists(folder.resolveSibling(""))) {
+                return Optional.of(folder + " is inside a data folder of etcd; use its parent");
+            }
             if (!MemberData.exists(folder)) {
                 return Optional.of(
                         folder

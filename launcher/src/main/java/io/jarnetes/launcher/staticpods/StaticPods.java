@@ -3,6 +3,7 @@ package io.jarnetes.launcher.staticpods;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.output.Sentence;
+import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
@@ -12,6 +13,7 @@ import io.jarnetes.launcher.cluster.Component;
 import io.jarnetes.launcher.cluster.ComponentHealth;
 import io.jarnetes.launcher.cluster.Components;
 import io.jarnetes.launcher.cluster.HealthCheck;
+import io.jarnetes.launcher.cluster.LeaderLease;
 import io.jarnetes.launcher.cluster.Survey;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.MemberSlot;
@@ -21,7 +23,6 @@ import io.jarnetes.launcher.manifests.ManifestReview;
 import io.jarnetes.launcher.manifests.ManifestWriter;
 import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.network.ApiProbe;
-import io.jarnetes.launcher.status.AccessProbe;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import io.jarnetes.launcher.timeout.StopSignal;
@@ -29,6 +30,7 @@ import io.jarnetes.node.ContainerRun;
 import io.jarnetes.node.ControlPlaneNode;
 import io.jarnetes.node.StaticPod;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -89,6 +91,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
     private List<Manifest> reviewed = List.of();
     private List<String> warnings = List.of();
     private long probedNanos;
+    private boolean hasUnconfirmedEdits;
     private volatile List<StaticPod> settled = List.of();
 
     public StaticPods(
@@ -282,30 +285,49 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
 
     private void probe() {
         Map<String, Active> asked = Map.copyOf(active);
-        if (asked.values().stream().noneMatch(Active::needsProbe)
+        if (!hasUnconfirmedEdits
+                && asked.values().stream().noneMatch(Active::needsProbe)
                 && System.nanoTime() - probedNanos < PROBE_PERIOD_WHEN_READY.toNanos()) {
             return;
         }
         probedNanos = System.nanoTime();
-        for (ComponentHealth row :
-                HealthCheck.of(manifests.dir(), Remembered.read(manifests.dir())).all()) {
-            Active each = asked.get(row.name());
-            if (each != null && each.runs()) {
-                probed(each, row, row.healthy() && servesClients(each.manifest()));
+        boolean unconfirmed = false;
+        try (Survey survey = new Survey(manifests.dir(), Remembered.read(manifests.dir()))) {
+            for (ComponentHealth row : HealthCheck.rows(survey)) {
+                Active each = asked.get(row.name());
+                if (each != null && each.runs()) {
+                    boolean works = row.healthy() && editsWork(each, survey);
+                    unconfirmed |= !works;
+                    probed(each, row, works);
+                }
             }
         }
+        hasUnconfirmedEdits = unconfirmed;
     }
 
-    /** A healthy API server may still be unable to read Secrets, or refuse the other components. */
-    private boolean servesClients(Manifest manifest) {
-        boolean changesAccess = new ManifestReview(manifests).changesAccess(manifest);
-        if (!manifest.lacksEncryption() && !changesAccess) {
+    /**
+     * A health check isn't enough to accept an edit: an API server can pass it and refuse all
+     * writes, and a Lease may still be fresh from the run before the edit.
+     */
+    private boolean editsWork(Active pod, Survey survey) {
+        Manifest manifest = pod.manifest();
+        if (new ManifestReview(manifests).recentEdits(manifest).isEmpty()) {
             return true;
         }
-        try (Survey survey = new Survey(manifests.dir(), Remembered.read(manifests.dir()))) {
-            return (!manifest.lacksEncryption() || survey.get(ApiProbe.READS_SECRETS).ok())
-                    && (!changesAccess || AccessProbe.run(survey).accepted());
+        if (manifest.lacksEncryption() && !survey.get(ApiProbe.READS_SECRETS).ok()) {
+            return false;
         }
+        Instant started = Objects.requireNonNull(pod.run()).started();
+        List<String> leases =
+                LeaderLease.COMPONENTS.stream()
+                        .filter(name -> List.of(name, "kube-apiserver").contains(manifest.key()))
+                        .filter(survey.options().components()::holdsLease)
+                        .toList();
+        return leases.isEmpty()
+                || leases.stream()
+                        .map(name -> LeaderLease.of(survey.get(LeaderLease.path(name))))
+                        .flatMap(lease -> KubeObject.time(lease.renewTime()).stream())
+                        .anyMatch(started::isBefore);
     }
 
     private synchronized void probed(Active each, ComponentHealth row, boolean works) {
@@ -313,7 +335,6 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
             data.healthy(row.name());
             manifests.keep(each.manifest());
         }
-        // Last, so that `status` knows the manifest to be good once the Pod is Ready.
         Objects.requireNonNull(each.run()).probed(row.healthy());
     }
 

@@ -93,6 +93,9 @@ public final class Diagnosis {
         if (!found.blocked()) {
             checkServers(membersData);
         }
+        if (manifests.isPresent() && found.isEmpty()) {
+            new ManifestCheck(seen, found, manifests.get()).explainClients();
+        }
         reportUnexplained();
     }
 

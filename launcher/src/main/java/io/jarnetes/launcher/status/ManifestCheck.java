@@ -3,6 +3,8 @@ package io.jarnetes.launcher.status;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.cluster.LeaderLease;
+import io.jarnetes.launcher.directory.MemberList;
 import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.manifests.Manifest;
 import io.jarnetes.launcher.manifests.ManifestReview;
@@ -10,6 +12,8 @@ import io.jarnetes.launcher.manifests.ManifestWriter;
 import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.text.pem.TlsException;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +22,8 @@ import java.util.stream.Stream;
 
 /** Finds manifests that are missing or invalid, and edits that have broken a component. */
 record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
+
+    private static final String NO_PODS = "no Pods are created or scheduled";
 
     /**
      * @param blameEdits false if something else explains unhealthy components
@@ -71,7 +77,7 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
                     new Finding(
                             "starting",
                             manifest.fileName()
-                                    + " has changed, and its component hasn't passed a health check since",
+                                    + " has changed, and `up` hasn't seen the cluster work with it yet",
                             List.of(),
                             List.of(seen.cures().jarnetes("status"))));
         }
@@ -79,12 +85,11 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
 
     /** Finds edits with which the API server is healthy, but fails its clients. */
     private void checkClients(Manifest manifest, String edits) {
-        if (new ManifestReview(manifests).changesAccess(manifest)
-                && AccessProbe.run(seen.survey()).refused()) {
+        if (new ManifestReview(manifests).changesAccess(manifest) && refusesScheduler()) {
             report(
                     manifest.key(),
                     "the API server refuses the other components" + afterEdit(manifest, edits),
-                    "no Pods are created or scheduled",
+                    NO_PODS,
                     manifest.file(),
                     true);
         } else if (manifest.lacksEncryption() && !seen.survey().get(ApiProbe.READS_SECRETS).ok()) {
@@ -95,6 +100,37 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
                     "the API server can't read the encrypted Secrets",
                     manifest.file(),
                     seen.wasReady());
+        }
+    }
+
+    /** Health checks miss this, because the administrator bypasses authorization. */
+    private boolean refusesScheduler() {
+        Path kubeconfig = seen.survey().lines().pki().resolve("kube-scheduler.kubeconfig");
+        try (ApiProbe scheduler = ApiProbe.of(kubeconfig, seen.survey().limit())) {
+            int code = scheduler.ask(LeaderLease.path("kube-scheduler")).code();
+            return code == 401 || code == 403;
+        } catch (IOException | TlsException | IllegalStateException e) {
+            // CertificateCheck reports an unusable kubeconfig.
+            return false;
+        }
+    }
+
+    /** Blames an edit of the API server if no other check explains why its clients fail. */
+    void explainClients() {
+        String name = "kube-apiserver";
+        Manifest manifest = manifests.find(name).filter(Manifest::isValid).orElse(null);
+        if (manifest == null || LeaderLease.COMPONENTS.stream().anyMatch(seen::healthy)) {
+            return;
+        }
+        String edits = String.join(", ", new ManifestReview(manifests).recentEdits(manifest));
+        if (!edits.isEmpty() && healthy(name)) {
+            report(
+                    name,
+                    "the controller manager and the scheduler fail" + afterEdit(manifest, edits),
+                    NO_PODS,
+                    manifest.file(),
+                    false);
+            LeaderLease.COMPONENTS.forEach(found::explain);
         }
     }
 
@@ -152,15 +188,10 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
 
     private void add(String name, String cause, Path file, boolean certain) {
         boolean member = MemberSlot.isName(name);
-        CommandLines lines = seen.survey().lines();
-        List<String> voters =
-                lines.members().stream()
-                        .map(CommandLines.Member::name)
-                        .filter(each -> !lines.isLearner(each))
-                        .toList();
+        List<String> voters = seen.survey().lines().voters();
         long running =
                 voters.stream().filter(each -> !each.equals(name) && !found.explains(each)).count();
-        boolean needed = !member || 2 * running <= voters.size();
+        boolean needed = !member || !MemberList.isQuorum(running, voters.size());
         String effect =
                 !member
                         ? ComponentCheck.effect(name)

@@ -10,6 +10,7 @@ import io.jarnetes.launcher.cluster.EtcdProbe;
 import io.jarnetes.launcher.cluster.Readiness;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.manifests.Manifests;
+import io.jarnetes.launcher.network.Answer;
 import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.launcher.status.Cures;
 import io.jarnetes.launcher.status.Diagnosis;
@@ -40,6 +41,7 @@ public record ReadyWait(
     /** A broken cluster is polled less often, because it may stay broken for hours. */
     private static final long BROKEN_POLL_NANOS = 300_000_000;
 
+    private static final int SECRETS_POLLS = 100;
     private static final Duration STABLE_RUN = Duration.ofSeconds(1);
 
     /**
@@ -141,8 +143,7 @@ public record ReadyWait(
      * A cluster can become ready despite a damaged PKI file or unreadable Secrets, so warn of them.
      */
     private void reportFaultyKeys(ApiProbe api, Progress shown) {
-        if (!directory.isFresh()
-                && (credentials.awaitsRepair() || !api.ask(ApiProbe.READS_SECRETS).ok())) {
+        if (!directory.isFresh() && (credentials.awaitsRepair() || !readsSecrets(api))) {
             String status = new Cures(directory.path()).jarnetes("status");
             for (Finding finding : Diagnosis.ofKeys(directory.path())) {
                 shown.notice("%s; `%s` prints the repair".formatted(finding.cause(), status));
@@ -164,5 +165,15 @@ public record ReadyWait(
             }
         }
         return components.waiting().isEmpty();
+    }
+
+    /** Waits briefly for the API server's own check, which is cheaper than scanning etcd. */
+    private static boolean readsSecrets(ApiProbe api) {
+        Answer answer = api.ask(ApiProbe.READS_SECRETS);
+        for (int i = 0; i < SECRETS_POLLS && answer.text().contains("not been read yet"); i++) {
+            LockSupport.parkNanos(POLL_NANOS);
+            answer = api.ask(ApiProbe.READS_SECRETS);
+        }
+        return answer.ok();
     }
 }
