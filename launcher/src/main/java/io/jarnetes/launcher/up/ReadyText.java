@@ -63,24 +63,25 @@ public final class ReadyText {
             boolean inLab,
             ShellSyntax syntax,
             CommandName name) {
+        String connect = "";
+        if (inLab) {
+            connect = "To open a shell for these commands:\n  docker compose run --rm tools\n";
+        } else if (!causes.contains("--allow-unready")) {
+            connect =
+                    "To connect kubectl and etcdctl:\n  %s\n"
+                            .formatted(env(" --allow-unready", dir, syntax, name));
+        }
         return """
 
         %s
         %s
 
-        %s:
-          %s
-        %s%s %s stops it.
+        %s%s%s %s stops it.
         """
                 .formatted(
                         Detached.NOT_READY,
                         name.in(causes),
-                        inLab
-                                ? "To open a shell for these commands"
-                                : "To connect kubectl and etcdctl first",
-                        inLab
-                                ? "docker compose run --rm tools"
-                                : env(" --allow-unready", dir, syntax, name),
+                        connect,
                         inLab ? "" : console,
                         Detached.STAYS,
                         Detached.isThisProcess() ? stopCommand(dir, syntax, name) : "Ctrl-C");
