@@ -52,12 +52,6 @@ public record ComponentOptions(boolean apiOnly, Map<String, List<String>> args, 
 
     /** Whether a controller gives each namespace its ServiceAccount. */
     public boolean createsAccounts() {
-        List<String> names = new ExtraArgs(this, "kube-controller-manager").list("controllers");
-        for (String name : names) {
-            if (name.matches("-?serviceaccount(-controller)?")) {
-                return !name.startsWith("-");
-            }
-        }
-        return !apiOnly && (names.isEmpty() || names.contains("*"));
+        return !apiOnly && ExtraArgs.enablesController(this, "serviceaccount");
     }
 }

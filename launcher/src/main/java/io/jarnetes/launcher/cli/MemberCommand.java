@@ -79,8 +79,8 @@ public final class MemberCommand extends OwnCommand {
                 invocation
                         .out()
                         .printf(
-                                "%s joins etcd's cluster, with the client URL %s%n",
-                                member.name(), member.clientUrl());
+                                "%s joins etcd's cluster at %s, with the client URL %s%n",
+                                member.name(), member.peerUrl(), member.clientUrl());
             }
         }
         return 0;

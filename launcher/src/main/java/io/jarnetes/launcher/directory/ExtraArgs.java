@@ -86,6 +86,18 @@ public final class ExtraArgs {
         return all;
     }
 
+    /** Whether {@code --controllers} leaves on a controller that runs by default. */
+    public static boolean enablesController(ComponentOptions components, String controller) {
+        List<String> names =
+                new ExtraArgs(components, "kube-controller-manager").list("controllers");
+        for (String name : names) {
+            if (name.matches("-?" + controller + "(-controller)?")) {
+                return !name.startsWith("-");
+            }
+        }
+        return names.isEmpty() || names.contains("*");
+    }
+
     /** Where the API server stores its objects, without a slash at the end. */
     public static String etcdPrefix(ComponentOptions components) {
         String prefix =

@@ -56,7 +56,12 @@ public record MemberData(
     private static final Integer BUMP = Arrays.hashCode(new byte[0]);
 
     public static boolean exists(Path folder) {
-        return Wal.exists(Disk.real(), wal(folder));
+        try {
+            return Wal.exists(Disk.real(), wal(folder));
+        } catch (DiskException e) {
+            // An unreadable folder may have data. Its member reports the error when it starts.
+            return true;
+        }
     }
 
     /** Whether a WAL or a database is left, which a new member would take for its own. */

@@ -16,63 +16,70 @@ import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.MemberSlot;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Finishes the removal of one of two voters after a crash.
  *
  * <p>A leader that removes itself may be killed before it has told the other voter that the removal
- * is committed. It never runs again, so the other one would wait for its vote for ever. With two
- * voters, both have every committed entry, so the remaining one lacks only the commit index.
+ * is committed. That voter would then wait for a second vote for ever. With two voters, both have
+ * every committed entry, so it is safe to commit the removal here, provided that the removed member
+ * never runs again.
  */
-record InterruptedRemoval(CommandLines lines) {
+final class InterruptedRemoval {
 
-    /** Returns whether this member's WAL was changed. No member may be running. */
-    boolean finish(MemberData remaining) {
-        if (remaining.list().voters().size() != 2 || !lines.voters().contains(remaining.name())) {
-            return false;
+    private InterruptedRemoval() {}
+
+    /** Returns the slot of the removed member, if there is one. No member may be running. */
+    static Optional<MemberSlot> finish(CommandLines lines) {
+        if (lines.voters().size() > 2 || lines.ports().members().size() < 2) {
+            return Optional.empty();
         }
-        Path wal = MemberData.wal(folder(lines.slot(remaining.name()).orElseThrow()));
-        try {
-            WalContents log = Wal.readAfter(Disk.real(), wal, remaining.list().index());
-            HardState state = log.hardState();
-            for (Entry entry : log.entries()) {
-                if (entry.index() > state.commit() && isCommittedRemoval(entry, remaining)) {
-                    save(wal, new HardState(state.term(), state.vote(), entry.index()));
-                    return true;
-                }
+        for (CommandLines.Member member : lines.members()) {
+            Optional<MemberSlot> removed =
+                    MemberData.read(member.folder()).flatMap(data -> finish(lines, member, data));
+            if (removed.isPresent()) {
+                return removed;
             }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<MemberSlot> finish(
+            CommandLines lines, CommandLines.Member member, MemberData data) {
+        List<Member> others = new ArrayList<>(data.list().voters());
+        if (!others.removeIf(voter -> voter.id() == data.memberId()) || others.size() != 1) {
+            return Optional.empty();
+        }
+        Member other = others.getFirst();
+        return lines.slot(other.name())
+                .filter(_ -> commit(MemberData.wal(member.folder()), data.list().index(), other));
+    }
+
+    /** Returns false unless the next change of members in the WAL removes {@code other}. */
+    private static boolean commit(Path wal, long applied, Member other) {
+        try {
+            WalContents log = Wal.readAfter(Disk.real(), wal, applied);
+            Optional<Entry> removal =
+                    log.entries().stream()
+                            .filter(entry -> entry.type() == EntryType.CONF_CHANGE)
+                            .findFirst()
+                            .filter(entry -> removes(ConfChange.unmarshal(entry.data()), other));
+            HardState state = log.hardState();
+            if (removal.isPresent() && removal.get().index() > state.commit()) {
+                save(wal, new HardState(state.term(), state.vote(), removal.get().index()));
+            }
+            return removal.isPresent();
         } catch (DiskException e) {
             // A member reports a damaged or unwritable WAL itself when it starts.
-        }
-        return false;
-    }
-
-    private boolean isCommittedRemoval(Entry entry, MemberData remaining) {
-        if (entry.type() != EntryType.CONF_CHANGE) {
             return false;
         }
-        ConfChange change = ConfChange.unmarshal(entry.data());
-        return change.type() == ConfChangeType.REMOVE_NODE
-                && remaining
-                        .list()
-                        .withId(change.nodeId())
-                        .filter(leaving -> !leaving.learner())
-                        .map(Member::name)
-                        .flatMap(lines::slot)
-                        .filter(slot -> !slot.isMember() || commitIndex(slot) >= entry.index())
-                        .isPresent();
     }
 
-    private long commitIndex(MemberSlot slot) {
-        Path folder = folder(slot);
-        return Wal.readAfter(Disk.real(), MemberData.wal(folder), MemberData.appliedIndex(folder))
-                .hardState()
-                .commit();
-    }
-
-    private Path folder(MemberSlot slot) {
-        return lines.member(slot).folder();
+    private static boolean removes(ConfChange change, Member member) {
+        return change.type() == ConfChangeType.REMOVE_NODE && change.nodeId() == member.id();
     }
 
     private static void save(Path folder, HardState state) {

@@ -14,6 +14,7 @@ import io.jarnetes.launcher.snapshot.OneCluster;
 import io.jarnetes.launcher.status.Cures;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -85,6 +86,7 @@ final class Membership {
             before = lines.members().size();
             adoptFolders();
         } while (lines.members().size() > before);
+        InterruptedRemoval.finish(lines).ifPresent(this::markRemoved);
         List<MemberData> all = oneCluster.checkAll();
         // If all folders were deleted while `up` ran, keep the old list, so that no member starts
         // empty.
@@ -97,14 +99,14 @@ final class Membership {
             all.forEach(data -> ids.put(data.name(), data.memberId()));
         }
         match();
-        for (MemberData data : all) {
-            if (new InterruptedRemoval(lines).finish(data)) {
-                notices.accept(
-                        "finished an interrupted `member remove`; "
-                                + data.name()
-                                + " is the only voter");
-            }
-        }
+    }
+
+    private void markRemoved(MemberSlot gone) {
+        store(
+                lines.ports().members().stream()
+                        .map(slot -> slot.equals(gone) ? slot.removed() : slot)
+                        .toList());
+        notices.accept("finished the removal of " + gone.name() + ", which was interrupted");
     }
 
     /** Gives slots to members that have joined without {@code up}, or whose slots were lost. */
@@ -232,7 +234,9 @@ final class Membership {
         for (Member member : unstarted()) {
             freeNames().stream()
                     .filter(name -> all.stream().noneMatch(other -> other.name().equals(name)))
-                    .min(Comparator.comparing(name -> !hasPortOf(member, name)))
+                    .min(
+                            Comparator.comparing((String name) -> !hasPortOf(member, name))
+                                    .thenComparing(name -> Files.exists(dir.resolve(name))))
                     .ifPresent(name -> all.add(advice().unstarted(name, member)));
         }
         return all;

@@ -58,6 +58,7 @@ public final class OneCluster {
         requireAgreement(all);
         checkMissing(all);
         all.stream().filter(MemberData::justRestored).forEach(this::checkUrls);
+        all.forEach(this::checkName);
         empty.clear();
         known.clear();
         all.forEach(member -> known.put(member.name(), member));
@@ -167,6 +168,20 @@ public final class OneCluster {
             throw refusal(
                     both
                             + " have the data of different clusters, or weren't restored from the same snapshot");
+        }
+    }
+
+    /** With swapped folders, two members would listen at each other's peer URLs. */
+    private void checkName(MemberData data) {
+        Member owner = data.list().withId(data.memberId()).orElse(null);
+        if (owner == null || owner.name().equals(data.name())) {
+            return;
+        }
+        for (CommandLines.Member other : members.get()) {
+            if (other.name().equals(owner.name()) && owner.peerUrls().contains(other.peerUrl())) {
+                throw refusal(
+                        "the folder of %s has the data of %s".formatted(data.name(), other.name()));
+            }
         }
     }
 

@@ -51,12 +51,16 @@ final class AdmissionCheck {
             hooks |= !seen.survey().get(path).items().isEmpty();
         }
         Trials trials = new Trials(seen);
-        List<Trials.Trial> creations = trials.creations(false, hooks);
+        List<Trials.Trial> creations = trials.creations(Trials.PLAIN, hooks);
         List<Trials.Trial> all = new ArrayList<>(hooks ? trials.others() : List.of());
         Answer refusal = firstRefusal(creations);
         if (refusal != null && refusal.code() / 100 == 4) {
             // A rule that a Deployment can satisfy isn't damage.
-            creations = trials.creations(true, hooks);
+            creations = trials.creations(Trials.RESTRICTED, hooks);
+            Answer second = firstRefusal(creations);
+            if (second != null && second.text().contains(" usage per ")) {
+                creations = trials.creations(Trials.RESTRICTED_WITHOUT_LIMITS, hooks);
+            }
             if (firstRefusal(creations) == null) {
                 seen.table().remark("a plain Deployment in default is refused: " + refusal.text());
             }
@@ -75,12 +79,17 @@ final class AdmissionCheck {
                 && seen.table().healthy()
                 && seen.wasReady()) {
             Trials.Trial first = unexplained.getFirst();
+            // The API server creates missing system namespaces when it starts.
+            String command =
+                    first.lacksNamespace()
+                            ? seen.cures().jarnetes("member", "restart", "kube-apiserver")
+                            : seen.cures().logs("kube-apiserver");
             found.add(
                     new Finding(
                             "write-refused",
                             "the API server refuses a write: " + first.answer().join().text(),
                             List.of(first.effect()),
-                            List.of(seen.cures().logs("kube-apiserver"))));
+                            List.of(command)));
         }
     }
 

@@ -7,6 +7,7 @@ import io.jarnetes.launcher.cluster.HealthCheck;
 import io.jarnetes.launcher.cluster.StatusTable;
 import io.jarnetes.launcher.cluster.Survey;
 import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.directory.ExtraArgs;
 import io.jarnetes.launcher.directory.FaultFile;
 import io.jarnetes.launcher.directory.StatusFile;
 import java.nio.file.Files;
@@ -35,6 +36,13 @@ record Evidence(
         Map<String, String> faults = FaultFile.read(dir);
         for (Map.Entry<String, String> fault : faults.entrySet()) {
             table.fault(fault.getKey(), fault.getValue());
+        }
+        for (String controller : List.of("deployment", "replicaset")) {
+            if (!ExtraArgs.enablesController(survey.options().components(), controller)) {
+                table.remark(
+                        "Deployments get no Pods, because --controllers switches off the %s controller"
+                                .formatted(controller));
+            }
         }
         return new Evidence(survey, table, statuses, faults, new Cures(dir));
     }

@@ -218,12 +218,19 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
 
     /** A running member still has its files open, so its data can be saved. */
     Finding rescue(MemberAnswers member) {
+        Path folder = member.member().folder();
+        List<String> effects = new ArrayList<>();
+        effects.add("the member still serves its old data, but loses it when it stops");
+        effects.add("the commands below keep that data, except for writes between them");
+        if (MemberData.exists(folder)) {
+            effects.add(
+                    "to use the folder's new data instead, run only `%s`"
+                            .formatted(cures().restore(folder.toString())));
+        }
         return new Finding(
                 "member-folder",
                 "the folder of %s was replaced or removed while it ran".formatted(member.name()),
-                List.of(
-                        "the member still serves its data, but loses it when it stops",
-                        "writes between the two commands below are lost"),
+                effects,
                 cures().saveAndRestore("rescue"));
     }
 }

@@ -35,13 +35,13 @@ record Trials(Evidence seen) {
     private static final Duration LONGEST_WEBHOOK = Duration.ofSeconds(30);
 
     /** What {@code kubectl create deployment} makes. */
-    private static final String PLAIN =
+    static final String PLAIN =
             """
             {"containers": [{"name": "nginx", "image": "nginx"}]}
             """;
 
     /** Satisfies Pod Security's strictest level, and quotas that demand requests and limits. */
-    private static final String RESTRICTED =
+    static final String RESTRICTED =
             """
             {"containers": [{"name": "nginx", "image": "nginx:1.29",
               "resources": {"limits": {"cpu": "10m", "memory": "16Mi"}},
@@ -49,30 +49,37 @@ record Trials(Evidence seen) {
                 "capabilities": {"drop": ["ALL"]}, "seccompProfile": {"type": "RuntimeDefault"}}}]}
             """;
 
+    /** Leaves requests and limits to the defaults of a LimitRange. */
+    static final String RESTRICTED_WITHOUT_LIMITS = RESTRICTED.replaceFirst("\"resources\".*", "");
+
     /**
      * @param effect what a refusal means
      * @param awaited whether a start waits for this write
      */
     record Trial(String effect, boolean awaited, CompletableFuture<Answer> answer) {
 
-        /** NotFound and Conflict count as passed, unless a webhook or policy has returned them. */
+        boolean lacksNamespace() {
+            return answer.join().text().contains("namespaces \"default\" not found");
+        }
+
+        /** NotFound and Conflict count as passed if they are only about the object itself. */
         boolean passed() {
             Answer got = answer.join();
             return got.ok()
                     || ((got.code() == 404 || got.code() == 409)
-                            && !got.text().contains(" denied "));
+                            && !got.text().contains(" denied ")
+                            && !lacksNamespace());
         }
     }
 
     /**
      * @param hooks whether there are webhooks or policies
      */
-    List<Trial> creations(boolean restricted, boolean hooks) {
+    List<Trial> creations(String podSpec, boolean hooks) {
         Duration limit = hooks ? webhookLimit() : seen.survey().limit();
         ObjectNode labels = Json.of("app", NAME);
         ObjectNode metadata = Json.of("name", NAME, "labels", labels);
-        ObjectNode pod =
-                Json.of("metadata", metadata, "spec", Json.parse(restricted ? RESTRICTED : PLAIN));
+        ObjectNode pod = Json.of("metadata", metadata, "spec", Json.parse(podSpec));
         ObjectNode set =
                 Json.of(
                         "metadata",

@@ -114,6 +114,13 @@ class MembershipTest {
     }
 
     @Test
+    void aMemberOnANewPortIsOfferedANameWithoutAFolder() {
+        remove(1);
+        add(0xa, freeUrl());
+        assertThat(MemberFile.unstarted(dir).getFirst().name()).isEqualTo("etcd-4");
+    }
+
+    @Test
     void peerUrlsThatCannotWorkAreNamed() throws IOException {
         add(0xa, "https://etcd-4.invalid:2380");
         refused("etcd-4", "listen at https://127.0.0.1:PORT", "member update a ");

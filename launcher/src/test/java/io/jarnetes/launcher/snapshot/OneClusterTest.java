@@ -135,6 +135,15 @@ class OneClusterTest {
     }
 
     @Test
+    void swappedFoldersAreNamed() throws Exception {
+        startNew();
+        Files.move(dir.resolve("etcd-2"), dir.resolve("aside"));
+        Files.move(dir.resolve("etcd-3"), dir.resolve("etcd-2"));
+        Files.move(dir.resolve("aside"), dir.resolve("etcd-3"));
+        refused("the folder of etcd-2 has the data of etcd-3");
+    }
+
+    @Test
     void onlyAMajorityThatHasRunCanDoWithoutAMember() throws Exception {
         startNew();
         Folders.delete(dir.resolve("etcd-3"));

@@ -110,6 +110,7 @@ class DamageTest {
                     () ->
                             lab.findings().isEmpty()
                                     && lab.status().toString().contains(damage.field("says")));
+            typeField(lab, damage, "repair");
         } else {
             lab.until(
                     "status finds " + expected,

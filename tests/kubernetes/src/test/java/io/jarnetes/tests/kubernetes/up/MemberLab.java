@@ -95,7 +95,10 @@ final class MemberLab implements AutoCloseable {
 
     /** etcd refuses changes until its members have been connected for five seconds. */
     void change(String args) throws IOException {
+        List<Object> before = recordedMembers();
         changeThrough("$ETCDCTL_ENDPOINTS", args);
+        // A member that removes itself may answer before `up` has recorded that.
+        Eventually.until("up to follow " + args, () -> !recordedMembers().equals(before));
     }
 
     void changeThrough(String endpoints, String args) throws IOException {
