@@ -1,9 +1,9 @@
 package io.jarnetes.launcher;
 
 import io.jarnetes.launcher.cli.Programs;
+import io.jarnetes.launcher.directory.LabContainer;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.up.ClusterSetup;
-import io.jarnetes.launcher.up.LabContainer;
 import io.jarnetes.launcher.up.RunningCluster;
 import io.jarnetes.pki.PkiDirectory;
 import java.nio.file.Path;

@@ -92,7 +92,12 @@ final class FullEtcd {
             effects.add(
                     "compacting isn't enough, so the commands below save a snapshot, and delete the largest keys");
             commands.add(seen.cures().jarnetes("snapshot", "save"));
-            ranges.forEach(range -> commands.add(seen.cures().delete(range)));
+        }
+        for (List<String> range : ranges) {
+            commands.add(seen.cures().delete(range));
+            if (range.size() > 1) {
+                effects.add("that deletes " + keys.describe(range));
+            }
         }
         return ranges.size();
     }

@@ -108,6 +108,19 @@ final class LargeKeys {
         return chosen;
     }
 
+    /** Names the keys in a range or prefix that {@link #toDelete} has returned. */
+    String describe(List<String> range) {
+        List<String> keys =
+                sizes.keySet().stream().filter(key -> range(key).equals(range)).toList();
+        String text =
+                keys.size() == 1
+                        ? keys.getFirst()
+                        : "%s keys, from %s to %s"
+                                .formatted(keys.size(), keys.getFirst(), keys.getLast());
+        // A line break in a key could fake a command.
+        return text.replaceAll("\\p{Cc}", "?");
+    }
+
     private static long needed(Map<List<String>, LongSummaryStatistics> sizes) {
         LongSummaryStatistics all = new LongSummaryStatistics();
         sizes.values().forEach(all::combine);

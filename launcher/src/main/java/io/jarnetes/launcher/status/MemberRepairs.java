@@ -6,6 +6,7 @@ import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.MemberAnswers;
 import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.directory.LabContainer;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.MemberFile;
 import io.jarnetes.launcher.snapshot.OneCluster;
@@ -127,7 +128,7 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
         String loss =
                 "the objects can't be recovered, unless you have a backup for `%s`"
                         .formatted(cures().restore("FILE"));
-        if (seen.survey().elsewhere()) {
+        if (seen.survey().elsewhere() || LabContainer.isIndicatedBy(System.getenv())) {
             return new Finding(
                     "data-lost",
                     cause,

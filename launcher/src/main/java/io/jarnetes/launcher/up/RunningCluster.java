@@ -17,6 +17,7 @@ import io.jarnetes.launcher.cluster.RestartPolicy;
 import io.jarnetes.launcher.cluster.Switches;
 import io.jarnetes.launcher.cluster.UpConsole;
 import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.directory.LabContainer;
 import io.jarnetes.launcher.directory.StatusFile;
 import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.manifests.Manifests;

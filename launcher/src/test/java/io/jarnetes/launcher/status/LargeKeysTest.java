@@ -38,6 +38,8 @@ class LargeKeysTest {
         keys.add("app-1", 500);
         keys.add("app-3", 400);
         assertThat(keys.toDelete(1000, 20)).isEqualTo(List.of(List.of("app-0", "app-:")));
+        assertThat(keys.describe(List.of("app-0", "app-:")))
+                .isEqualTo("2 keys, from app-1 to app-3");
         keys.add("app-2fa", 1);
         assertThat(keys.toDelete(1000, 20)).isEqualTo(List.of(List.of("app-1"), List.of("app-3")));
     }

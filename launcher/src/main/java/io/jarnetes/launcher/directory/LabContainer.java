@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.up;
+package io.jarnetes.launcher.directory;
 
 import java.util.Map;
 
