@@ -215,6 +215,8 @@ class FirstStartTest {
             assertThat(in(lab, with + "docker compose create --build")).doesNotContain("apt-get");
             assertThat(in(lab, "docker compose ps --all --format '{{.Image}}'").lines())
                     .containsOnly(image);
+            assertThat(in(lab, "! member start 0 --no-such-flag"))
+                    .contains("etcd-0 has ended: Usage");
         } finally {
             student.ok("docker rmi --force --no-prune " + image);
         }
