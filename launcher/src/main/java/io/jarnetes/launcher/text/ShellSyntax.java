@@ -69,7 +69,8 @@ public record ShellSyntax(UserShell shell) {
         return switch (shell) {
             case SH, FISH -> "rm -r " + quoted(directory);
             case POWERSHELL -> "Remove-Item -Recurse -LiteralPath " + quoted(directory);
-            case CMD -> "rmdir /s " + quoted(directory);
+            // Without /q, the next pasted line would answer the confirmation prompt.
+            case CMD -> "rmdir /s /q " + quoted(directory);
         };
     }
 
@@ -94,7 +95,10 @@ public record ShellSyntax(UserShell shell) {
             case SH -> "eval \"$(" + command + ")\"";
             case FISH -> command + " | source";
             case POWERSHELL -> command + " | Invoke-Expression";
-            case CMD -> command + " > \"%TEMP%\\jarnetes-env.cmd\" && \"%TEMP%\\jarnetes-env.cmd\"";
+            // Without call, a batch file would end after this line.
+            case CMD ->
+                    command
+                            + " > \"%TEMP%\\jarnetes-env.cmd\" && call \"%TEMP%\\jarnetes-env.cmd\"";
         };
     }
 

@@ -80,7 +80,10 @@ class StartLogTest {
                         "  j env --shell powershell --data-dir '/a b' | Invoke-Expression\n",
                         "then Remove-Item -Recurse -LiteralPath '/a b'\n");
         assertThat(ready("/a b", false, UserShell.CMD))
-                .contains("  j env --shell cmd --data-dir \"/a b\" > ", "then rmdir /s \"/a b\"\n");
+                .contains(
+                        "  j env --shell cmd --data-dir \"/a b\" > ",
+                        " && call ",
+                        "then rmdir /s /q \"/a b\"\n");
         assertThat(ready("/a b", false, UserShell.FISH))
                 .contains("  j env --shell fish --data-dir '/a b' | source\n");
     }
