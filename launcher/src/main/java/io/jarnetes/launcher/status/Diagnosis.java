@@ -86,12 +86,18 @@ public final class Diagnosis {
                     finding,
                     !ClusterPki.ofLastStart(seen.cures().dir()).blockingFaults(true).isEmpty());
         }
+        boolean certificatesWork = !found.blocked();
         Optional<Manifests> manifests = Manifests.of(seen.cures().dir());
         if (manifests.isPresent()) {
-            new ManifestCheck(seen, found, manifests.get()).run(!found.blocked());
+            new ManifestCheck(seen, found, manifests.get()).run(certificatesWork);
         }
         if (!found.blocked()) {
             checkServers(membersData);
+        } else if (certificatesWork
+                && seen.survey().lines().voters().stream().noneMatch(found::explains)) {
+            // etcd doesn't depend on the other components, so their manifests can't explain its
+            // faults.
+            new MemberCheck(seen, found, new ComponentCheck(seen, found)).run(membersData);
         }
         if (manifests.isPresent() && found.isEmpty()) {
             new ManifestCheck(seen, found, manifests.get()).explainClients();
