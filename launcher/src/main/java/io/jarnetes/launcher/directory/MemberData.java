@@ -185,6 +185,11 @@ public record MemberData(
         return restored && !list.isEmpty() && list.index() <= list.members().size();
     }
 
+    /** Compares the history too, because clusters on the same ports have the same ID. */
+    public boolean isSameClusterAs(MemberData other) {
+        return clusterId == other.clusterId && sharesHistoryWith(other);
+    }
+
     /** Whether both have the same history, so that the one that is behind can catch up. */
     public boolean sharesHistoryWith(MemberData other) {
         if (writes.entrySet().stream()

@@ -96,11 +96,7 @@ public final class OneCluster {
     }
 
     private static boolean agreesWithMost(MemberData one, List<MemberData> all) {
-        long agreeing =
-                all.stream()
-                        .filter(other -> one.clusterId() == other.clusterId())
-                        .filter(one::sharesHistoryWith)
-                        .count();
+        long agreeing = all.stream().filter(one::isSameClusterAs).count();
         return MemberList.isQuorum(agreeing, all.size());
     }
 

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Finds the folder to save when no member serves clients. */
+/** Finds the folder to save when no member serves clients, or too few run for a quorum. */
 final class Survivors {
 
     private static final int COPY_TRIES = 5;
@@ -33,11 +33,19 @@ final class Survivors {
     static Path newest(Path dir, List<Member> members, TemporaryFolder temporary, PrintStream err)
             throws IOException {
         List<Member> readable = new ArrayList<>();
+        List<MemberData> running = new ArrayList<>();
         for (Member member : members) {
-            readable.add(
-                    MemberData.exists(member.folder()) && MemberData.isInUse(member.folder())
-                            ? copy(member, temporary.path().resolve(member.name()))
-                            : member);
+            if (MemberData.exists(member.folder()) && MemberData.isInUse(member.folder())) {
+                Member copy = copy(member, temporary.path().resolve(member.name()));
+                MemberData.read(copy.folder()).ifPresent(running::add);
+                readable.add(copy);
+            } else {
+                readable.add(member);
+            }
+        }
+        // Stopped members whose folders were replaced must not outvote a running member.
+        if (!running.isEmpty()) {
+            readable.removeIf(member -> !matchesAny(member, running));
         }
         List<Member> agreeing = new OneCluster(dir, () -> readable).majority();
         Member best =
@@ -51,6 +59,11 @@ final class Survivors {
                     agreeing.size(), members.size(), best.name());
         }
         return best.folder();
+    }
+
+    private static boolean matchesAny(Member member, List<MemberData> running) {
+        return MemberData.read(member.folder()).stream()
+                .allMatch(data -> running.stream().anyMatch(data::isSameClusterAs));
     }
 
     /** A member that waits for a quorum locks its files, but doesn't change its database. */

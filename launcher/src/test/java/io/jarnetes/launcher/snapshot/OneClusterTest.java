@@ -5,13 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.etcd.ctl.etcdutl.EtcdutlProgram;
+import io.jarnetes.etcd.storage.bbolt.Db;
+import io.jarnetes.etcd.storage.bbolt.Options;
+import io.jarnetes.etcd.storage.disk.Disk;
+import io.jarnetes.inspect.TemporaryFolder;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.cluster.CommandLines.Member;
+import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.os.Folders;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -132,6 +140,19 @@ class OneClusterTest {
         refused("etcd-1 and etcd-3 have the data of different clusters");
         restore(0, 3);
         refused("etcd-1 and etcd-3 have the data of different clusters");
+    }
+
+    @Test
+    void replacedFoldersDoNotOutvoteARunningMember() throws Exception {
+        startNew();
+        restore(0, 2, 3);
+        List<Member> members = List.of(member("etcd-1"), member("etcd-2"), member("etcd-3"));
+        Path locked = MemberData.database(dir.resolve("etcd-1"));
+        try (Db _ = Db.open(Disk.real(), locked, Options.DEFAULTS);
+                TemporaryFolder temporary = new TemporaryFolder(Map.of());
+                PrintStream warnings = new PrintStream(OutputStream.nullOutputStream())) {
+            assertThat(Survivors.newest(dir, members, temporary, warnings)).hasFileName("etcd-1");
+        }
     }
 
     @Test
