@@ -55,7 +55,15 @@ final class InterruptedRemoval {
         }
         Member other = others.getFirst();
         return lines.slot(other.name())
+                .filter(slot -> !hasOtherData(lines.member(slot).folder(), other, data))
                 .filter(_ -> commit(MemberData.wal(member.folder()), data.list().index(), other));
+    }
+
+    /** Retiring a folder that the user has restored or reused would silently ignore its data. */
+    private static boolean hasOtherData(Path folder, Member removed, MemberData survivor) {
+        return MemberData.read(folder).stream()
+                .anyMatch(
+                        data -> data.memberId() != removed.id() || !data.isSameClusterAs(survivor));
     }
 
     /** Returns false unless the next change of members in the WAL removes {@code other}. */

@@ -4,7 +4,8 @@
  *
  * <p>etcd's own data says who the members are; {@code up} only adds names and client ports. A
  * member without data begins a cluster only if there is none. Otherwise it joins, and only under an
- * ID that has never run, because it would have forgotten that ID's votes and confirmed writes.
+ * ID that has never run, because it would have forgotten that ID's votes and confirmed writes. Only
+ * {@code InterruptedRemoval} writes to a member's WAL.
  *
  * <p>Threads: the members' apply threads report changes, and take only the lock of {@code
  * Membership}, under which nothing starts or stops.
