@@ -81,12 +81,16 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
         ourServers.add(lines.etcdServersFlag());
     }
 
-    /** Reads the members' folders before anything starts. An error is thrown when they launch. */
-    public void load() {
+    /**
+     * Reads the members' folders before anything starts. An error is thrown when they launch.
+     *
+     * @param fresh whether the data directory is new; a failed first start may have left logs in it
+     */
+    public void load(boolean fresh) {
         try {
             membership.load();
             membership.admitReplacements();
-            if (!OneCluster.hasData(dir) && hasRunBefore()) {
+            if (!fresh && !OneCluster.hasData(dir) && hasRunBefore()) {
                 notices.accept(
                         "no member of etcd has data, so this is a new, empty cluster; `%s` shows backups"
                                 .formatted(new Cures(dir).jarnetes("snapshot", "list")));

@@ -144,7 +144,8 @@ public final class RunningCluster implements AutoCloseable {
     void completeFiles() {
         CompletableFuture<Void> checked =
                 CompletableFuture.runAsync(
-                        starts::load, task -> Thread.ofPlatform().daemon().start(task));
+                        () -> starts.load(directory.isFresh()),
+                        task -> Thread.ofPlatform().daemon().start(task));
         credentials.complete(!directory.isFresh(), progress::notice);
         try {
             checked.join();
