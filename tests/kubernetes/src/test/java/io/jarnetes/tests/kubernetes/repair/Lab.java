@@ -44,10 +44,13 @@ final class Lab {
     private static final Pattern EVAL = Pattern.compile("eval \"\\$\\((.*)\\)\"");
     private static final Pattern PIPED = Pattern.compile("(?<=\\$\\()jarnetes [^|]*");
 
+    /** Errors after which a request may or may not have been applied. */
+    private static final Pattern OUTCOME_UNKNOWN =
+            Pattern.compile("leader changed|request timed out|deadline exceeded");
+
     /** Temporary errors: etcd's wait before a change of members, elections, and a busy machine. */
     private static final Pattern TRANSIENT =
-            Pattern.compile(
-                    "unhealthy cluster|leader changed|no leader|request timed out|deadline exceeded|TLS handshake timeout");
+            Pattern.compile("unhealthy cluster|no leader|TLS handshake timeout|" + OUTCOME_UNKNOWN);
 
     /** What a repeated command says if its first try has worked after all. */
     private static final Pattern DONE_ALREADY =
@@ -126,7 +129,9 @@ final class Lab {
                     return result.status() == 0 || !TRANSIENT.matcher(result.output()).find();
                 });
         Tools.Result last = tries.getLast();
-        if (tries.size() == 1 || !DONE_ALREADY.matcher(last.output()).find()) {
+        boolean mayHaveWorked =
+                tries.stream().anyMatch(each -> OUTCOME_UNKNOWN.matcher(each.output()).find());
+        if (!mayHaveWorked || !DONE_ALREADY.matcher(last.output()).find()) {
             assertThat(last.status()).as("%s", this).isZero();
         }
         return last.output();
