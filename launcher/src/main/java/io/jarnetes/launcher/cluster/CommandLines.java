@@ -9,6 +9,7 @@ import io.jarnetes.launcher.directory.MemberFile;
 import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.directory.WorkerFiles;
 import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.network.BindAddress;
@@ -322,7 +323,7 @@ public final class CommandLines {
         args.add("--service-account-key-file=" + file("service-accounts.crt"));
         args.add("--service-account-signing-key-file=" + file("service-accounts.key"));
         args.add(SERVICE_RANGE_FLAG);
-        args.add("--encryption-provider-config=" + file("encryption-config.yaml"));
+        args.add("--encryption-provider-config=" + file(Swap.KEYS));
         args.add("--storage-media-type=" + options.storageMediaType());
         args.add("--v=" + options.verbosity());
         return extra.over(args);

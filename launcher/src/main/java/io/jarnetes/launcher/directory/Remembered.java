@@ -156,7 +156,7 @@ public final class Remembered {
     /** The API server's EncryptionConfiguration at the last start, which may be the user's own. */
     public Path encryptionConfig() {
         Optional<Manifests> manifests = Manifests.of(dir);
-        Path given = dir.resolve(values.getProperty(ENCRYPTION, "pki/encryption-config.yaml"));
+        Path given = dir.resolve(values.getProperty(ENCRYPTION, "pki/" + Swap.KEYS));
         return manifests.isEmpty()
                 ? given
                 : manifests.get().path("kube-apiserver", ENCRYPTION).orElse(given);
