@@ -93,7 +93,8 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
                     manifest.file(),
                     true);
         } else if (manifest.lacksEncryption() && !seen.survey().get(ApiProbe.READS_SECRETS).ok()) {
-            // This mustn't fail a start. Afterwards, it hides the findings that follow from it.
+            // Unreadable Secrets must not fail a start. Once the cluster has been ready, this
+            // finding blocks, so that its effects aren't reported as further causes.
             report(
                     manifest.key(),
                     manifest.fileName() + " has no --encryption-provider-config",

@@ -1,5 +1,5 @@
 /**
- * Time limits that also fit a slow or busy machine. Each {@link
+ * Time limits that also fit a slow or busy machine, and pauses that a stop cuts short. Each {@link
  * io.jarnetes.launcher.timeout.ProgressTimeout} belongs to the one thread that waits.
  */
 @NullMarked

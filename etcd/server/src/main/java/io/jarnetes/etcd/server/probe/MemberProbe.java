@@ -109,7 +109,8 @@ public final class MemberProbe {
 
     /**
      * @param listener gets the members and the applied index when the member starts, and then on
-     *     its apply thread after each change, before a client hears of it
+     *     its apply thread after each change, before this member answers the client. A member that
+     *     is being removed may answer before any listener is called
      */
     public void followMembers(ObjLongConsumer<RaftCluster> listener) {
         membersListener = listener;
