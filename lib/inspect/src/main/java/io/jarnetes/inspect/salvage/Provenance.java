@@ -1,0 +1,72 @@
+package io.jarnetes.inspect.salvage;
+
+import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.etcd.ctl.reader.StoreReader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where a write was found, and how far it can be trusted.
+ *
+ * @param doubt null if etcd really stored this value under this key
+ * @param revisionKnown false if the revisions and the version are estimates
+ * @param mayBeOutdated a newer value may be lost, before the key's next known write
+ * @param mayBeDeleted this is the key's last known write, and a deletion after it may be lost
+ */
+public record Provenance(
+        Origin origin,
+        @Nullable Doubt doubt,
+        boolean revisionKnown,
+        boolean mayBeOutdated,
+        boolean mayBeDeleted) {
+
+    /** A write in a healthy store. */
+    public static final Provenance STORED = new Provenance(Origin.TREE, null, true, false, false);
+
+    /** A write that was found in several places has the first of them. */
+    public enum Origin {
+        TREE("the database's tree"),
+        /** The tree is damaged, so the page may be in use or free. */
+        UNREACHABLE_PAGE("an unreachable page"),
+        FREE_PAGE("a free page"),
+        WAL("the WAL"),
+        /** A deletion that must have happened, though its tombstone is gone. */
+        INFERRED("the key's later absence");
+
+        private final String text;
+
+        Origin(String text) {
+            this.text = text;
+        }
+
+        public String text() {
+            return text;
+        }
+    }
+
+    /** Why a value may never have been stored. */
+    public enum Doubt {
+        UNCOMMITTED("its WAL entry may not have been committed"),
+        UNDECIDED("its request may have failed"),
+        DAMAGED("a part of it may have been overwritten"),
+        OTHER_HISTORY("it may belong to another history of the cluster");
+
+        private final String text;
+
+        Doubt(String text) {
+            this.text = text;
+        }
+
+        public String text() {
+            return text;
+        }
+    }
+
+    /** The provenance of a pair that this store has returned. */
+    public static Provenance of(StoreReader store, Pair pair) {
+        return store instanceof SalvagedStore salvaged ? salvaged.provenance(pair) : STORED;
+    }
+
+    public boolean certain() {
+        return doubt == null;
+    }
+}
