@@ -9,6 +9,7 @@ import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.inspect.backup.KeyPrefix;
 import io.jarnetes.inspect.registry.Registry;
+import io.jarnetes.inspect.salvage.SalvageHint;
 import io.jarnetes.launcher.cluster.EtcdAccess;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.UserException;
@@ -101,7 +102,8 @@ public final class Registries implements AutoCloseable {
         String error = String.valueOf(e.getMessage());
         if (e.reason() == ReadException.Reason.COMPACTED) {
             return "that revision was compacted; `jarnetes registry history` lists the revisions of"
-                    + " an object that are left";
+                    + " an object that are left"
+                    + SalvageHint.forCompacted(main().store());
         }
         if (e.reason() == ReadException.Reason.FUTURE_REVISION) {
             return "etcd hasn't reached that revision yet";

@@ -10,10 +10,12 @@ import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.backup.Revisions;
 import io.jarnetes.inspect.backup.Steps;
 import io.jarnetes.inspect.registry.Comparison;
+import io.jarnetes.inspect.registry.DeletedKey;
 import io.jarnetes.inspect.registry.Export;
 import io.jarnetes.inspect.registry.Printable;
 import io.jarnetes.inspect.registry.Registry;
 import io.jarnetes.inspect.registry.RegistryOutput;
+import io.jarnetes.inspect.salvage.Marks;
 import io.jarnetes.inspect.usage.Usage;
 import io.jarnetes.inspect.usage.UsageMeter;
 import io.jarnetes.launcher.text.CommandName;
@@ -30,7 +32,7 @@ public final class RegistryCommand extends OwnCommand {
     private static final String USAGE =
             """
             Usage:
-              jarnetes registry ls [TYPE] [-n NAMESPACE]
+              jarnetes registry ls [TYPE] [-n NAMESPACE] [--deleted]
               jarnetes registry get OBJECT [--rev REVISION]
               jarnetes registry history OBJECT
               jarnetes registry diff OBJECT [REVISION [REVISION]]
@@ -68,6 +70,8 @@ public final class RegistryCommand extends OwnCommand {
     private final Flag<String> output = flags.string("output", "text", "text, yaml or json.");
     private final Flag<Boolean> managedFields =
             flags.bool("show-managed-fields", false, "Show metadata.managedFields too.");
+    private final Flag<Boolean> deleted =
+            flags.bool("deleted", false, "List the deleted keys whose values can still be read.");
     private final Flag<Integer> top =
             flags.number("top", 10, 1, 10_000, "How many rows each table of `du` has.");
     private final Flag<String> type = flags.string("type", "", "Only the changes of this type.");
@@ -155,7 +159,9 @@ public final class RegistryCommand extends OwnCommand {
         if (managedFields.changed() && command.matches("du|changes|export")) {
             throw new UserException("--show-managed-fields is for `registry get` and `diff`");
         }
-        Map.<Flag<?>, String>of(top, "du", type, "changes", all, "changes", secrets, "export")
+        Map.<Flag<?>, String>of(
+                        deleted, "ls", top, "du", type, "changes", all, "changes", secrets,
+                        "export")
                 .forEach((flag, owner) -> {
                     if (flag.changed() && !owner.equals(command)) {
                         throw new UserException(
@@ -172,7 +178,11 @@ public final class RegistryCommand extends OwnCommand {
     }
 
     private void ls(Registry registry, List<String> words, RegistryOutput out) {
-        if (words.isEmpty() && namespace.get().isEmpty()) {
+        if (deleted.get()) {
+            out.deleted(
+                    DeletedKey.find(
+                            registry, registry.filter(String.join("", words), namespace.get())));
+        } else if (words.isEmpty() && namespace.get().isEmpty()) {
             out.types(registry.types());
         } else if (words.isEmpty()) {
             throw new UserException(
@@ -302,7 +312,7 @@ public final class RegistryCommand extends OwnCommand {
         if (found == null) {
             throw registry.missing(key, revision.get());
         }
-        out.object(found, registry.read(found));
+        out.object(found, registry.read(found), Marks.of(registry.store(), found));
     }
 
     private static long revision(String word) {

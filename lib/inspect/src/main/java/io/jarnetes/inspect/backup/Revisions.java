@@ -2,6 +2,7 @@ package io.jarnetes.inspect.backup;
 
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.inspect.InspectException;
+import io.jarnetes.inspect.salvage.SalvageHint;
 
 /** Checks a revision that a user has named. */
 public final class Revisions {
@@ -25,12 +26,13 @@ public final class Revisions {
         long oldest = Math.max(1, store.compacted(0, newest));
         if (wanted < oldest || wanted > newest) {
             throw new InspectException(
-                    "revision %d %s; revisions %d to %d can be read"
+                    "revision %d %s; revisions %d to %d can be read%s"
                             .formatted(
                                     wanted,
                                     wanted < oldest ? "has been compacted" : "is a future revision",
                                     oldest,
-                                    newest));
+                                    newest,
+                                    wanted < oldest ? SalvageHint.forCompacted(store) : ""));
         }
         return wanted;
     }

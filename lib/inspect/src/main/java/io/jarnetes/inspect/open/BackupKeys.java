@@ -6,6 +6,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.jarnetes.apiserver.server.readonly.FrozenKeys;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.inspect.salvage.Marks;
+import io.jarnetes.inspect.salvage.SalvagedStore;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -28,6 +31,17 @@ public record BackupKeys(StoreReader store, long revision, String prefix) implem
     @Override
     public void entries(String below, String from, Predicate<Entry> taker) {
         store.values(bytes(below), bytes(from), revision, pair -> taker.test(entry(pair)));
+    }
+
+    @Override
+    public boolean salvaged() {
+        return store instanceof SalvagedStore;
+    }
+
+    @Override
+    public List<String> marks(Entry entry) {
+        Marks marks = salvaged() ? Marks.of(store, store.get(bytes(entry.key()), revision)) : null;
+        return marks == null ? List.of() : marks.warnings();
     }
 
     private static Entry entry(Pair pair) {

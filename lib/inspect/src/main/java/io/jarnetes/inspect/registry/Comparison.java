@@ -8,6 +8,8 @@ import io.jarnetes.apiserver.server.storage.codec.StoredValues.Content;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.inspect.backup.Steps;
+import io.jarnetes.inspect.salvage.Marks;
+import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.inspect.values.KeyText;
 import io.jarnetes.inspect.values.ObjectChanges;
 import io.jarnetes.inspect.values.Ref;
@@ -58,7 +60,13 @@ public final class Comparison {
      * @param time empty unless the object tells it, because etcd stores no times
      * @param key as printable text
      */
-    record Change(long revision, String time, String event, String key, String detail) {}
+    record Change(
+            long revision,
+            String time,
+            String event,
+            String key,
+            String detail,
+            @Nullable Marks salvage) {}
 
     /**
      * @param changes in the order of their revisions
@@ -138,6 +146,10 @@ public final class Comparison {
             leftOut++;
         } else if (after == null) {
             deleted(key, before);
+        } else if (before == null
+                && from.store() instanceof SalvagedStore
+                && after.created() <= from.revision()) {
+            add(after.revision(), "", "unreadable", key, "its earlier value wasn't found");
         } else if (before == null || deletions.containsKey(key)) {
             created(after, deletions.containsKey(key) ? "recreated" : "created");
         } else {
@@ -148,7 +160,9 @@ public final class Comparison {
     private void deleted(String key, @Nullable Pair before) {
         long revision = deletions.getOrDefault(key, 0L);
         String event = before == null ? "created+deleted" : "deleted";
-        if (revision == 0) {
+        if (revision == 0 && to.store() instanceof SalvagedStore) {
+            add(0, "", "missing", key, "deleted, or lost through damage");
+        } else if (revision == 0) {
             String time = deletionTime(from.registry().object(before));
             add(0, time, event, key, "the history doesn't have the revision");
         } else {
@@ -166,8 +180,11 @@ public final class Comparison {
                 pair.key(),
                 deletion == null
                         ? ""
-                        : "deleted at revision %d %s"
-                                .formatted(deletion, deletionTime(pair.key(), deletion))
+                        : "deleted at revision %s %s"
+                                .formatted(
+                                        Marks.revision(
+                                                deletion, marksOfDeletion(pair.key(), deletion)),
+                                        deletionTime(pair.key(), deletion))
                                 .strip());
         if (Registry.isTerminating(object)) {
             terminating(pair, object);
@@ -243,7 +260,15 @@ public final class Comparison {
 
     private String began(String key, long deletion) {
         long intact = to.registry().lastIntact(key, deletion - 1);
-        return intact == 0 || intact == deletion - 1 ? "" : "intact until revision " + intact;
+        if (intact == 0 || intact == deletion - 1) {
+            return "";
+        }
+        Marks marks = Marks.of(to.store(), to.store().get(key, intact));
+        boolean known =
+                marks == null
+                        ? !(to.store() instanceof SalvagedStore)
+                        : marks.revisionKnown() && !marks.mayBeOutdated();
+        return known ? "intact until revision " + intact : "";
     }
 
     private String deletionTime(String key, long deletion) {
@@ -265,6 +290,28 @@ public final class Comparison {
     }
 
     private void add(long revision, String time, String event, String key, String detail) {
-        changes.add(new Change(revision, time, event, KeyText.of(key), detail));
+        changes.add(
+                new Change(revision, time, event, KeyText.of(key), detail, marks(key, revision)));
+    }
+
+    /** The marks of the later side, or of the earlier one if only that is salvaged. */
+    private @Nullable Marks marks(String key, long revision) {
+        Marks before =
+                from.store() instanceof SalvagedStore
+                        ? Marks.of(from.store(), from.get(key))
+                        : null;
+        if (revision == 0 || !(to.store() instanceof SalvagedStore)) {
+            return before;
+        }
+        Pair after = to.get(key);
+        if (after == null) {
+            before = Marks.of(to.store(), to.store().get(key, revision - 1));
+        }
+        Marks marks = after == null ? marksOfDeletion(key, revision) : Marks.of(to.store(), after);
+        return marks == null ? null : marks.after(before);
+    }
+
+    private @Nullable Marks marksOfDeletion(String key, long revision) {
+        return Marks.of(to.store(), new Pair(key, null, 0, revision, 0, 0));
     }
 }

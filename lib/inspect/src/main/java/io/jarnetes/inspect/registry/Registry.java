@@ -6,9 +6,13 @@ import io.jarnetes.apiserver.server.storage.codec.StoredValues.Encoding;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.base.output.Suggestion;
 import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.etcd.ctl.reader.ReadException;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.backup.Revisions;
+import io.jarnetes.inspect.salvage.Marks;
+import io.jarnetes.inspect.salvage.SalvageHint;
+import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.inspect.values.KeyText;
 import io.jarnetes.inspect.values.ObjectChanges;
 import io.jarnetes.inspect.values.RegistryNames;
@@ -60,7 +64,8 @@ public final class Registry {
      * @param by its field managers
      * @param changed the first two names of the fields that it changed
      */
-    public record Write(long revision, String event, String by, String changed) {}
+    public record Write(
+            long revision, String event, String by, String changed, @Nullable Marks salvage) {}
 
     public StoreReader store() {
         return store;
@@ -213,7 +218,7 @@ public final class Registry {
                     "%s isn't an object at revision %d; `jarnetes registry get %s --rev %d` shows its value"
                             .formatted(text, revision, text, revision));
         }
-        return new RegistryOutput.Side(text, revision, object);
+        return new RegistryOutput.Side(text, revision, object, Marks.of(store, pair));
     }
 
     /**
@@ -232,7 +237,14 @@ public final class Registry {
                     String by = "";
                     String changed = "";
                     if (writes.isEmpty() && pair.version() > 1) {
-                        changed = "(earlier revisions are compacted)";
+                        changed =
+                                store instanceof SalvagedStore
+                                        ? "(earlier revisions are lost)"
+                                        : "(earlier revisions are compacted)";
+                    } else if (pair.version() > 1
+                            && writes.getLast().salvage() instanceof Marks marks
+                            && (before == null || marks.mayBeOutdated())) {
+                        changed = "(the previous value is unknown)";
                     } else if (now != null) {
                         by = String.join(",", ObjectChanges.writers(before, now));
                         if (before != null) {
@@ -246,7 +258,8 @@ public final class Registry {
                                     pair.revision(),
                                     ObjectChanges.event(pair.version()),
                                     by,
-                                    changed));
+                                    changed,
+                                    Marks.of(store, pair)));
                     last[0] = now;
                 });
         if (writes.isEmpty()) {
@@ -335,7 +348,8 @@ public final class Registry {
                                         found.version(),
                                         found.valueBytes(),
                                         StoredValues.encoding(
-                                                Objects.requireNonNull(found.value()))));
+                                                Objects.requireNonNull(found.value())),
+                                        Marks.of(store, found)));
                     }
                     return true;
                 });
@@ -349,13 +363,20 @@ public final class Registry {
                                     KeyText.of(prefix),
                                     close.isEmpty()
                                             ? "; `jarnetes registry ls` shows what there is"
+                                                    + salvageHint()
                                             : close));
         }
         return keys;
     }
 
     /** An entry in a list of keys. */
-    record Listed(String key, long revision, long version, int bytes, Encoding encoding) {}
+    record Listed(
+            String key,
+            long revision,
+            long version,
+            int bytes,
+            Encoding encoding,
+            @Nullable Marks salvage) {}
 
     /**
      * The error for a missing key, with a suggestion.
@@ -367,21 +388,42 @@ public final class Registry {
         String text = KeyText.of(key);
         if (!writes.isEmpty()) {
             Pair last = writes.getLast();
+            if (store instanceof SalvagedStore
+                    && (revision > 0 || writes.stream().allMatch(Pair::deleted))) {
+                return new InspectException(
+                        "no value of %s was found for revision %d; `jarnetes registry history %s` lists what is left"
+                                .formatted(text, revision == 0 ? newest() : revision, text));
+            }
             return new InspectException(
                     last.deleted() && revision == 0
-                            ? "%s was deleted at revision %d; `jarnetes registry get %s --rev %d` shows it as it was"
-                                    .formatted(text, last.revision(), text, last.revision() - 1)
+                            ? "%s was deleted at revision %s; `jarnetes registry get %s --rev %d` shows it as it was"
+                                    .formatted(
+                                            text,
+                                            Marks.revision(last.revision(), Marks.of(store, last)),
+                                            text,
+                                            last.revision() - 1)
                             : "%s wasn't there at revision %d; `jarnetes registry history %s` shows when it was"
                                     .formatted(text, revision, text));
         }
         String near = KeyText.of(near(key));
         return new InspectException(
-                "there is no key %s%s"
+                "there is no key %s%s%s"
                         .formatted(
                                 text,
+                                salvageHint(),
                                 near.isEmpty()
                                         ? "; `jarnetes registry ls` shows what there is"
                                         : "; did you mean " + near + "?"));
+    }
+
+    /** For the end of an error about a key that a compaction may have removed. */
+    String salvageHint() {
+        try {
+            return oldest() > 1 ? SalvageHint.forCompacted(store) : "";
+        } catch (ReadException e) {
+            // A user who may read only some keys can't find the last compaction.
+            return "";
+        }
     }
 
     /**

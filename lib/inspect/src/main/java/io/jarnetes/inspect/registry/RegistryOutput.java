@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.server.storage.codec.StoredValues.Encoding;
 import io.jarnetes.base.UnifiedDiff;
 import io.jarnetes.base.output.Columns;
 import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.inspect.salvage.Marks;
 import io.jarnetes.inspect.usage.Usage;
 import io.jarnetes.inspect.values.KeyText;
 import io.jarnetes.inspect.values.ObjectChanges;
@@ -33,6 +34,7 @@ public final class RegistryOutput {
     public static final List<String> FORMATS = List.of("text", "yaml", "json");
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+    private static final String SALVAGE = "salvage";
     private static final String INDENT = "    ";
 
     private final PrintStream out;
@@ -56,7 +58,8 @@ public final class RegistryOutput {
      *
      * @param object null if it didn't exist then
      */
-    public record Side(String key, long revision, @Nullable ObjectNode object) {}
+    public record Side(
+            String key, long revision, @Nullable ObjectNode object, @Nullable Marks salvage) {}
 
     public void types(List<Registry.Count> types) {
         table(
@@ -77,13 +80,20 @@ public final class RegistryOutput {
                 List.of("key", "revision", "version", "bytes", "encoding"),
                 keys.stream()
                         .map(each ->
-                                NODES.objectNode()
-                                        .put("key", each.key())
-                                        .put("revision", each.revision())
-                                        .put("version", each.version())
-                                        .put("bytes", each.bytes())
-                                        .put("encoding", text(each.encoding())))
+                                marked(
+                                        NODES.objectNode()
+                                                .put("key", each.key())
+                                                .put("revision", each.revision())
+                                                .put("version", each.version())
+                                                .put("bytes", each.bytes())
+                                                .put("encoding", text(each.encoding())),
+                                        SALVAGE,
+                                        each.salvage()))
                         .toList());
+    }
+
+    public void deleted(List<DeletedKey> keys) {
+        table("keys", List.of("key", "revision"), keys.stream().map(RegistryOutput::tree).toList());
     }
 
     private static String text(Encoding encoding) {
@@ -114,27 +124,32 @@ public final class RegistryOutput {
 
     public void changes(Comparison.Result result) {
         if (!format.equals("text")) {
-            print(tree(result));
+            ObjectNode all = tree(result);
+            all.putArray("changes")
+                    .addAll(result.changes().stream().map(RegistryOutput::tree).toList());
+            print(all);
         } else if (result.changes().isEmpty()) {
             out.println("No changes from revision %d to %d.".formatted(result.from(), result.to()));
         } else {
-            List<List<String>> rows = new ArrayList<>();
-            rows.add(List.of("REVISION", "TIME", "EVENT", "KEY", "DETAIL"));
-            for (Comparison.Change change : result.changes()) {
-                rows.add(
-                        List.of(
-                                change.revision() == 0 ? "-" : String.valueOf(change.revision()),
-                                change.time().isEmpty() ? "-" : change.time(),
-                                change.event(),
-                                change.key(),
-                                change.detail()));
-            }
-            columns(rows);
+            table(
+                    "changes",
+                    List.of("revision", "time", "event", "key", "detail"),
+                    result.changes().stream().map(RegistryOutput::withDashes).toList());
         }
     }
 
+    private static ObjectNode withDashes(Comparison.Change change) {
+        ObjectNode row = tree(change).put("time", change.time().isEmpty() ? "-" : change.time());
+        return change.revision() == 0 ? row.put("revision", "-") : row;
+    }
+
     private static ObjectNode tree(Record result) {
-        return JsonMapper.shared().valueToTree(result);
+        ObjectNode tree = JsonMapper.shared().valueToTree(result);
+        return tree.path(SALVAGE).isNull() ? tree.without(SALVAGE) : tree;
+    }
+
+    private static ObjectNode marked(ObjectNode node, String field, @Nullable Marks marks) {
+        return marks == null ? node : node.set(field, tree(marks));
     }
 
     /** Prints one of several documents. */
@@ -145,16 +160,25 @@ public final class RegistryOutput {
         print(object);
     }
 
-    public void object(Pair pair, Content content) {
+    public void object(Pair pair, Content content, @Nullable Marks marks) {
         ObjectNode object = content.object();
-        if (format.equals("text")) {
+        boolean text = format.equals("text");
+        if (text) {
             out.println("# " + KeyText.of(pair.key()));
             out.println("# " + Printable.line(facts(pair, content)));
+            if (marks != null) {
+                out.println("# " + marks.text());
+            }
         }
-        if (object == null) {
-            out.println(Printable.text(new String(content.plain(), StandardCharsets.UTF_8)));
+        if (object != null) {
+            print(marked(shown(object), SALVAGE, text ? null : marks));
+            return;
+        }
+        String value = new String(content.plain(), StandardCharsets.UTF_8);
+        if (text || marks == null) {
+            out.println(Printable.text(value));
         } else {
-            print(shown(object));
+            print(marked(NODES.objectNode().put("value", value), SALVAGE, marks));
         }
     }
 
@@ -184,6 +208,8 @@ public final class RegistryOutput {
         if (!format.equals("text")) {
             ObjectNode all = NODES.objectNode().put("key", from.key());
             all.put("from", from.revision()).put("to", to.revision());
+            marked(all, "fromSalvage", from.salvage());
+            marked(all, "toSalvage", to.salvage());
             ArrayNode changes = all.putArray("changes");
             for (Change change : ObjectChanges.between(before, after)) {
                 ObjectNode each = changes.addObject().put("path", change.path());
@@ -196,6 +222,11 @@ public final class RegistryOutput {
             }
             print(all);
             return;
+        }
+        for (Side side : List.of(from, to)) {
+            if (side.salvage() instanceof Marks marks) {
+                out.println("# at revision %d, %s".formatted(side.revision(), marks.text()));
+            }
         }
         String diff = UnifiedDiff.of(lines(before), lines(after));
         if (diff.isEmpty()) {
@@ -240,12 +271,32 @@ public final class RegistryOutput {
             print(all);
             return;
         }
+        List<String> shown = new ArrayList<>(fields);
+        if (rows.stream().anyMatch(row -> row.has(SALVAGE))) {
+            // These come first, because a narrow terminal cuts off the last columns.
+            shown.addAll(0, List.of("source", "warning"));
+            rows.forEach(RegistryOutput::addMarkCells);
+        }
         List<List<String>> cells = new ArrayList<>();
-        cells.add(fields.stream().map(field -> field.toUpperCase(Locale.ROOT)).toList());
+        cells.add(shown.stream().map(field -> field.toUpperCase(Locale.ROOT)).toList());
         for (ObjectNode row : rows) {
-            cells.add(fields.stream().map(field -> row.path(field).asString("")).toList());
+            cells.add(shown.stream().map(field -> row.path(field).asString("")).toList());
         }
         columns(cells);
+    }
+
+    private static void addMarkCells(ObjectNode row) {
+        row.put("source", "-").put("warning", "-");
+        if (row.has(SALVAGE)) {
+            Marks marks = JsonMapper.shared().treeToValue(row.get(SALVAGE), Marks.class);
+            row.put("source", marks.source());
+            if (row.path("revision").isNumber()) {
+                row.put("revision", Marks.revision(row.path("revision").longValue(), marks));
+            }
+            if (!marks.warnings().isEmpty()) {
+                row.put("warning", String.join(", ", marks.warnings()));
+            }
+        }
     }
 
     private void columns(List<List<String>> rows) {

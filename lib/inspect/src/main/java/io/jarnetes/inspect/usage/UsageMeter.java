@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.etcd.ctl.reader.KeyChange;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.inspect.usage.Usage.Parts;
 import io.jarnetes.inspect.usage.Usage.Rewritten;
 import io.jarnetes.inspect.usage.Usage.Row;
@@ -115,7 +116,11 @@ public final class UsageMeter {
     public Usage measure(long revision) {
         StoreReader.Size size = store.size();
         expectedBytes = size.inUse();
-        long compacted = store.compacted(0, revision);
+        // Values that were salvaged from before the compaction don't fill the database.
+        long compacted =
+                store instanceof SalvagedStore salvaged
+                        ? salvaged.report().compacted()
+                        : store.compacted(0, revision);
         long oldest = Math.max(1, compacted);
         store.replay(oldest, revision, this::addWrite);
         store.values("", "", revision, pair -> addCurrent(pair, revision));

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.readonly;
 
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,16 @@ public interface FrozenKeys {
 
     /** The API server's {@code --etcd-prefix}, with a slash at its end. */
     String prefix();
+
+    /** Whether the keys were salvaged, so that some may be missing. */
+    default boolean salvaged() {
+        return false;
+    }
+
+    /** The doubts about a salvaged entry, such as "may be outdated". */
+    default List<String> marks(Entry entry) {
+        return List.of();
+    }
 
     @Nullable Entry get(String key);
 

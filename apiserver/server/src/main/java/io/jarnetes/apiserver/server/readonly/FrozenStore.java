@@ -66,6 +66,7 @@ record FrozenStore(
         if (read.isEmpty()) {
             throw ApiException.unclassified(problems.takeNew().getFirst());
         }
+        problems.marked(resource.toString(), entry.key(), keys.marks(entry));
         problems.takeNew().forEach(context.warnings());
         return read.getFirst();
     }
@@ -89,6 +90,10 @@ record FrozenStore(
         keys.entries(page.scope, page.scope + start, page::take);
         found.accept(page.problems, page.next.isEmpty());
         page.problems.takeNew().forEach(context.warnings());
+        if (keys.salvaged()) {
+            context.warnings().accept("this data is salvaged, so objects may be missing");
+            page.marked.takeNew().forEach(context.warnings());
+        }
         return page.listing();
     }
 
@@ -163,6 +168,7 @@ record FrozenStore(
         private final Predicate<StoredObject> filter;
         private final long limit;
         private final Problems problems = new Problems();
+        private final Problems marked = new Problems();
         private final List<String> selected = new ArrayList<>();
         private final List<StoredObject> kept = new ArrayList<>();
         private long bytes;
@@ -180,11 +186,12 @@ record FrozenStore(
                 next = new ContinueToken(keys.revision(), start).encode();
                 return false;
             }
-            offer(entry, problems, object -> filter.test(object) && add(object));
+            offer(entry, problems, object -> filter.test(object) && add(entry, object));
             return true;
         }
 
-        private boolean add(StoredObject object) {
+        private boolean add(Entry entry, StoredObject object) {
+            marked.marked(resource.toString(), entry.key(), keys.marks(entry));
             if (bytes <= PAGE_BYTES) {
                 kept.add(object);
                 bytes += object.json().length;

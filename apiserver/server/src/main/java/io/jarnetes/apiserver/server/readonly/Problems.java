@@ -32,6 +32,10 @@ final class Problems {
                 key);
     }
 
+    void marked(String resource, String key, List<String> marks) {
+        marks.forEach(mark -> add("salvaged %s marked \"%s\"".formatted(resource, mark), key));
+    }
+
     private synchronized void add(String what, String key) {
         boolean fits = keys.containsKey(what) || keys.size() < MAX_SENTENCES;
         keys.computeIfAbsent(

@@ -8,6 +8,7 @@ import io.jarnetes.etcd.storage.backend.BackendOptions;
 import io.jarnetes.etcd.storage.backend.Bucket;
 import io.jarnetes.etcd.storage.backend.View;
 import io.jarnetes.etcd.storage.bbolt.Options;
+import io.jarnetes.etcd.storage.disk.CorruptFileException;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.disk.DiskException;
 import io.jarnetes.etcd.storage.lease.Lease;
@@ -90,6 +91,11 @@ public final class SnapshotReader implements StoreReader {
         }
         try {
             return work.get();
+        } catch (CorruptFileException e) {
+            throw new ReadException(
+                    "the database is damaged: "
+                            + e.found()
+                            + "; with --salvage, `open`, `console` and `registry` read what is intact");
         } catch (MvccException | DiskException e) {
             throw new ReadException(e.getMessage());
         }

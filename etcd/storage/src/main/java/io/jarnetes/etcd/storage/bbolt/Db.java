@@ -117,7 +117,7 @@ public final class Db implements AutoCloseable {
     public long freePages() {
         requireOpen();
         return options.readOnly()
-                ? PageScan.freelist(file.path(), pages, readers.newest()).freeCount()
+                ? PageScan.freeCount(file.path(), pages, readers.newest())
                 : freePages;
     }
 

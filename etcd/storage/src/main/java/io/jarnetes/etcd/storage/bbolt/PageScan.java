@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.storage.bbolt;
 
+import io.jarnetes.etcd.storage.disk.CorruptFileException;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 import java.util.BitSet;
@@ -18,6 +19,15 @@ final class PageScan {
         this.highWater = highWater;
     }
 
+    /** For readers, which can do without the stored freelist if that is damaged. */
+    static int freeCount(Path path, Pages pages, Meta meta) {
+        try {
+            return freelist(path, pages, meta).freeCount();
+        } catch (CorruptFileException e) {
+            return unreached(pages, meta).freeCount();
+        }
+    }
+
     static Freelist freelist(Path path, Pages pages, Meta meta) {
         Freelist freelist = new Freelist();
         if (meta.highWater() > Integer.MAX_VALUE) {
@@ -29,6 +39,11 @@ final class PageScan {
             Commit.FreelistPage.decode(list, meta.highWater()).stream().forEach(freelist::addFree);
             return freelist;
         }
+        return unreached(pages, meta);
+    }
+
+    private static Freelist unreached(Pages pages, Meta meta) {
+        Freelist freelist = new Freelist();
         PageScan scan = new PageScan(pages, meta.highWater());
         scan.tree(meta.root(), 0);
         int end = (int) meta.highWater();

@@ -211,8 +211,8 @@ class RegistryCommandTest {
     @Test
     void missingKeysGetASuggestion() throws Exception {
         assertThatThrownBy(() -> registry("get", "ns/defualt"))
-                .hasMessage(
-                        "there is no key /registry/namespaces/defualt; did you mean /registry/namespaces/default?");
+                .hasMessageStartingWith("there is no key /registry/namespaces/defualt; ")
+                .hasMessageEndingWith("; did you mean /registry/namespaces/default?");
         assertThatThrownBy(() -> registry("get", "svc/kubernetes", "-n", "kube-system"))
                 .hasMessageEndingWith("did you mean /registry/services/specs/default/kubernetes?");
         assertThatThrownBy(() -> registry("ls", "deploymnts"))

@@ -1,0 +1,87 @@
+package io.jarnetes.inspect.salvage;
+
+import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.etcd.ctl.reader.StoreReader;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link Provenance} as users see it. The components are the fields of the JSON output.
+ *
+ * @param reason why the value is uncertain; empty if it isn't
+ */
+public record Marks(
+        String source,
+        boolean revisionKnown,
+        boolean uncertain,
+        String reason,
+        boolean mayBeOutdated,
+        boolean mayBeDeleted) {
+
+    /** Null without a write, and for a store that isn't salvaged. */
+    public static @Nullable Marks of(StoreReader store, @Nullable Pair pair) {
+        if (pair == null || !(store instanceof SalvagedStore salvaged)) {
+            return null;
+        }
+        Provenance found = salvaged.provenance(pair);
+        Provenance.Doubt doubt = found.doubt();
+        return new Marks(
+                source(found.origin()),
+                found.revisionKnown(),
+                doubt != null,
+                doubt == null ? "" : doubt.text(),
+                found.mayBeOutdated(),
+                found.mayBeDeleted());
+    }
+
+    static String source(Provenance.Origin origin) {
+        return switch (origin) {
+            case TREE -> "database";
+            case UNREACHABLE_PAGE -> "unreachable pages";
+            case FREE_PAGE -> "free pages";
+            case WAL -> "WAL";
+            case INFERRED -> "inferred";
+        };
+    }
+
+    /** The revision as text, with a tilde if it is an estimate. */
+    public static String revision(long revision, @Nullable Marks marks) {
+        return (marks == null || marks.revisionKnown ? "" : "~") + revision;
+    }
+
+    /** The marks of a change, which is only as certain as the value before it. */
+    public Marks after(@Nullable Marks before) {
+        return before == null || !before.uncertain || uncertain
+                ? this
+                : new Marks(
+                        source, revisionKnown, true, before.reason, mayBeOutdated, mayBeDeleted);
+    }
+
+    public List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        if (uncertain) {
+            warnings.add("uncertain");
+        }
+        if (mayBeOutdated) {
+            warnings.add("may be outdated");
+        }
+        if (mayBeDeleted) {
+            warnings.add("may have been deleted");
+        }
+        return warnings;
+    }
+
+    /** All marks in one line. */
+    public String text() {
+        List<String> parts = warnings();
+        if (uncertain) {
+            parts.set(0, "uncertain, because " + reason);
+        }
+        if (!revisionKnown) {
+            parts.add("revisions and version are estimates");
+        }
+        parts.addFirst("source: " + source);
+        return String.join("; ", parts);
+    }
+}
