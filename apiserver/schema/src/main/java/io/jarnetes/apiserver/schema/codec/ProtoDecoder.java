@@ -42,6 +42,10 @@ final class ProtoDecoder {
     @FunctionalInterface
     interface Numbers {
         @Nullable FieldSchema field(TypeSchema type, int number);
+
+        default TypeSchema message(Schema schema, String name) {
+            return schema.require(name);
+        }
     }
 
     ProtoDecoder(Schema schema) {
@@ -245,7 +249,7 @@ final class ProtoDecoder {
             case BYTES -> NODES.stringNode(Base64.getEncoder().encodeToString(in.readByteArray()));
             case OBJECT -> {
                 ObjectNode inner = NODES.objectNode();
-                struct(schema.require(field.ref()), in.readBytes(), inner);
+                struct(numbers.message(schema, field.ref()), in.readBytes(), inner);
                 yield inner;
             }
             default -> special(field, new Parts(in.readBytes()));

@@ -279,6 +279,11 @@ final class SchemaCodec implements TreeCodec {
     }
 
     @Override
+    public StoredDecoder stored() {
+        return new StoredDecoder(schema, this);
+    }
+
+    @Override
     public boolean hasProtobuf(GroupVersionKind kind) {
         return inProtobuf(kind).isPresent();
     }

@@ -6,11 +6,10 @@ import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.TypeSchema;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -18,80 +17,113 @@ import tools.jackson.databind.node.ObjectNode;
  * object of a version that the schema lacks is read as one of the version that it has.
  */
 public final class StoredDecoder {
-    /** Alpha versions, and autoscaling/v2beta1, may have quite another shape. */
-    private static final Pattern SIMILAR = Pattern.compile("v1(beta\\d)?|v2beta2");
-
-    /** The beta versions of this group have another shape, too. */
-    private static final String DEVICES = "resource.k8s.io";
+    /**
+     * The versions whose differences {@link OlderForms} knows. Other alpha versions may have any
+     * shape.
+     */
+    private static final Pattern KNOWN =
+            Pattern.compile(
+                    "(?!resource\\.).*/(v1|v[12]beta\\d)|coordination.k8s.io/v1alpha2"
+                            + "|(admissionregistration|certificates|node|rbac|scheduling|storage)\\..*/v1alpha1");
 
     private final Schema schema;
     private final SchemaCodec codec;
-    private final ResourceTable known = ResourceTable.known();
 
-    public StoredDecoder(Schema schema) {
+    /**
+     * @param object canonical
+     * @param upgraded whether it was stored in another version, and so may lack defaults
+     * @param partial whether unknown fields were dropped
+     */
+    public record Stored(ObjectNode object, boolean upgraded, boolean partial) {}
+
+    /** Holds the table, which most servers never need. */
+    private static final class BuiltIn {
+        static final List<GroupVersionKind> KINDS =
+                ResourceTable.known().all().stream().map(ResourceDefinition::gvk).toList();
+    }
+
+    StoredDecoder(Schema schema, SchemaCodec codec) {
         this.schema = schema;
-        this.codec = new SchemaCodec(schema);
+        this.codec = codec;
+    }
+
+    public static boolean isProtobuf(byte[] value) {
+        return ProtoDecoder.isEnvelope(value);
     }
 
     public static boolean isCbor(byte[] value) {
         return CborReader.isCbor(value);
     }
 
+    /** The version in which a kind is served today; empty if it isn't built in. */
+    public static Optional<GroupVersionKind> preferred(GroupVersionKind stored) {
+        return BuiltIn.KINDS.stream()
+                .filter(kind -> kind.kind().equals(stored.kind()))
+                .filter(kind ->
+                        kind.group().equals(stored.group()) || stored.group().equals("extensions"))
+                .findFirst();
+    }
+
+    public Stored decode(byte[] value) throws DecodeException {
+        return isProtobuf(value)
+                ? protobuf(ProtoDecoder.envelope(value))
+                : decode(isCbor(value) ? CborReader.read(value) : new RawJson().read(value));
+    }
+
     /**
-     * @return the object in canonical form; its strict errors name the fields that were dropped
+     * @param tree may be changed
      */
-    public Decoded decode(byte[] value) throws DecodeException {
-        if (ProtoDecoder.isEnvelope(value)) {
-            return protobuf(ProtoDecoder.envelope(value));
-        }
-        JsonNode tree = isCbor(value) ? CborReader.read(value) : new RawJson().read(value);
+    public Stored decode(JsonNode tree) throws DecodeException {
         GroupVersionKind stored = GroupVersionKind.of(tree);
         if (!(tree instanceof ObjectNode object) || stored.kind().isEmpty()) {
             throw new DecodeException("it is not an object with a kind");
         }
-        return decode(object, stored, schema.type(stored).isPresent() ? stored : successor(stored));
+        return typed(
+                object,
+                stored,
+                schema.type(stored).isPresent() ? stored : successor(stored),
+                false);
     }
 
-    private Decoded protobuf(ProtoDecoder.Envelope envelope) throws DecodeException {
+    private Stored protobuf(ProtoDecoder.Envelope envelope) throws DecodeException {
         GroupVersionKind stored = GroupVersion.parse(envelope.apiVersion()).kind(envelope.kind());
         GroupVersionKind kind = codec.hasProtobuf(stored) ? stored : successor(stored);
         TypeSchema type = codec.inProtobuf(kind).orElseThrow(() -> SchemaCodec.notRegistered(kind));
         ProtoDecoder decoder =
-                new ProtoDecoder(
-                        schema, isBeta(stored, kind) ? BetaForms::numbered : TypeSchema::numbered);
-        ObjectNode tree = JsonNodeFactory.instance.objectNode().put("kind", kind.kind());
-        tree.setAll(decoder.struct(type, envelope.raw()));
-        Decoded decoded = decode(tree, stored, kind);
-        List<String> dropped = new ArrayList<>(decoded.strictErrors());
-        dropped.addAll(decoder.skipped());
-        return new Decoded(decoded.object(), dropped);
+                kind.equals(stored)
+                        ? new ProtoDecoder(schema)
+                        : new ProtoDecoder(schema, new OlderNumbers(stored.version()));
+        ObjectNode tree = decoder.struct(type, envelope.raw()).put("kind", kind.kind());
+        return typed(tree, stored, kind, !decoder.skipped().isEmpty());
     }
 
-    private Decoded decode(ObjectNode tree, GroupVersionKind stored, GroupVersionKind kind)
+    private Stored typed(
+            ObjectNode tree, GroupVersionKind stored, GroupVersionKind kind, boolean partial)
             throws DecodeException {
-        if (isBeta(stored, kind)) {
-            BetaForms.upgrade(kind.kind(), tree);
+        tree.put("apiVersion", kind.apiVersion());
+        boolean upgraded = !kind.equals(stored);
+        if (upgraded) {
+            try {
+                OlderForms.upgrade(stored, tree);
+            } catch (RuntimeException e) {
+                // The types of the fields can be checked only after the upgrade.
+                throw new DecodeException("it is not a valid " + stored);
+            }
         }
-        return codec.decode(tree.put("apiVersion", kind.apiVersion()), kind);
+        Decoded decoded = codec.decode(tree, kind);
+        return new Stored(decoded.object(), upgraded, partial || !decoded.strictErrors().isEmpty());
     }
 
-    private static boolean isBeta(GroupVersionKind stored, GroupVersionKind kind) {
-        return !stored.equals(kind) && stored.version().contains("beta");
-    }
-
-    /** The preferred version of a built-in kind; the given one if none is like it. */
-    private GroupVersionKind successor(GroupVersionKind stored) {
-        if (stored.group().equals(DEVICES) || !SIMILAR.matcher(stored.version()).matches()) {
+    /** The preferred version of a built-in kind, or else the given one. */
+    private static GroupVersionKind successor(GroupVersionKind stored) throws DecodeException {
+        Optional<GroupVersionKind> preferred = preferred(stored);
+        // CRDs are still stored as v1beta1, and have a conversion of their own.
+        if (preferred.isEmpty() || stored.kind().equals("CustomResourceDefinition")) {
             return stored;
         }
-        return known.all().stream()
-                .map(ResourceDefinition::gvk)
-                .filter(kind -> kind.kind().equals(stored.kind()))
-                .filter(kind ->
-                        kind.group().equals(stored.group()) || stored.group().equals("extensions"))
-                // CRDs are still stored as v1beta1, and have a conversion of their own.
-                .filter(kind -> !kind.kind().equals("CustomResourceDefinition"))
-                .findFirst()
-                .orElse(stored);
+        if (!KNOWN.matcher(stored.apiVersion()).matches()) {
+            throw SchemaCodec.notRegistered(stored);
+        }
+        return preferred.get();
     }
 }

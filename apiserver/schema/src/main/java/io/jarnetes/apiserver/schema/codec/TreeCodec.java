@@ -84,6 +84,9 @@ public interface TreeCodec {
     /** What a protobuf list ends with. */
     byte[] protobufListEnd();
 
+    /** Reads the values in etcd, which may be of other Kubernetes versions. */
+    StoredDecoder stored();
+
     /** Whether a kind has a protobuf form. */
     boolean hasProtobuf(GroupVersionKind kind);
 }

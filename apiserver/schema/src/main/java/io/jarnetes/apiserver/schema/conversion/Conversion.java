@@ -39,6 +39,12 @@ public final class Conversion {
      */
     public ObjectNode convert(ObjectNode object, GroupVersionKind to) {
         GroupVersionKind from = GroupVersionKind.of(object);
+        if (from.equals(to)) {
+            return object;
+        }
+        if (to.kind().equals("CustomResourceDefinition")) {
+            Definitions.convert(object, to);
+        }
         object.put("kind", to.kind());
         object.put("apiVersion", to.apiVersion());
         if (from.kind().equals("Event") && !from.group().equals(to.group())) {

@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.codec.DecodeException;
 import io.jarnetes.apiserver.schema.codec.Decoded;
 import io.jarnetes.apiserver.schema.codec.MediaType;
+import io.jarnetes.apiserver.schema.codec.StoredDecoder;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.customresources.schema.EmbeddedObjects;
 import io.jarnetes.apiserver.server.customresources.schema.SchemaDefaults;
@@ -110,6 +111,11 @@ record CustomCodec(TreeCodec codec, Function<GroupVersionKind, @Nullable CustomV
     @Override
     public byte[] protobufListEnd() {
         return codec.protobufListEnd();
+    }
+
+    @Override
+    public StoredDecoder stored() {
+        return codec.stored();
     }
 
     @Override

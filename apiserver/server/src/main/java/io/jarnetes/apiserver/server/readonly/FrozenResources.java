@@ -6,10 +6,7 @@ import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.schema.Schema;
-import io.jarnetes.apiserver.schema.codec.DecodeException;
-import io.jarnetes.apiserver.schema.codec.Decoded;
 import io.jarnetes.apiserver.schema.codec.MediaType;
-import io.jarnetes.apiserver.schema.codec.StoredDecoder;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.schema.defaults.Defaulting;
 import io.jarnetes.apiserver.schema.defaults.Defaults;
@@ -29,19 +26,16 @@ import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
 import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.storage.codec.StorageCodec;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
-import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The resources of a frozen etcd, built-in and custom, with their stores. */
 final class FrozenResources implements ServedResources, ServedResources.Snapshot {
-    private static final String DEFINITION = "CustomResourceDefinition";
-
     final Schema schema = Schema.builtIn();
     final TreeCodec codec = TreeCodec.of(schema);
     final BuiltInConverter converter = new BuiltInConverter(codec);
@@ -49,7 +43,6 @@ final class FrozenResources implements ServedResources, ServedResources.Snapshot
     final ResourceTable builtIn;
     final FrozenDefinitions customs;
 
-    private final StoredDecoder decoder = new StoredDecoder(schema);
     private final Defaulting defaults = new Defaults(schema, InstantSource.system());
     private final FrozenKeys keys;
     private final StoredValues values;
@@ -124,14 +117,15 @@ final class FrozenResources implements ServedResources, ServedResources.Snapshot
     FrozenStore store(ResourceDefinition resource) {
         GroupResource name = new GroupResource(resource.group(), resource.plural());
         GroupVersionKind hub = BuiltInRegistry.hubOf(builtIn, resource);
+        VersionConverter versions =
+                resource.custom() ? (object, _) -> customs.show(resource, object) : converter;
         StorageCodec storage =
-                new StorageCodec(
-                        codec, defaults, hub, resource.stored(), converter, MediaType.JSON);
+                new StorageCodec(codec, defaults, hub, resource.stored(), versions, MediaType.JSON);
         return new FrozenStore(
                 name,
                 keys,
                 prefix(resource),
-                entry -> decode(resource, storage, entry),
+                entry -> decode(storage, entry),
                 resource.custom() ? customs.fieldLabels(resource) : FieldLabels.of(name.toString()),
                 found);
     }
@@ -167,39 +161,16 @@ final class FrozenResources implements ServedResources, ServedResources.Snapshot
         }
     }
 
-    private Shown decode(ResourceDefinition resource, StorageCodec storage, Entry entry) {
+    private Shown decode(StorageCodec storage, Entry entry) {
         byte[] plain = values.decrypt(entry.key(), entry.value());
         try {
-            if (!resource.custom()
-                    && resource.kind().equals(DEFINITION)
-                    && !StoredDecoder.isCbor(plain)) {
-                return shown(entry, storage.decodeToJson(plain), true);
-            }
-            Decoded decoded = decoder.decode(plain);
-            ObjectNode object = decoded.object();
-            GroupVersionKind kind = GroupVersionKind.of(object);
-            boolean readable =
-                    resource.custom()
-                            || resource.kind().equals(DEFINITION)
-                            || schema.type(kind).isPresent();
-            if (!kind.kind().equals(resource.kind()) || !readable) {
-                throw new DecodeException("it is a " + kind);
-            }
-            object.withObjectProperty("metadata").remove("resourceVersion");
-            return resource.custom()
-                    ? shown(entry, storage.json(customs.show(resource, object)), true)
-                    : shown(entry, storage.toJson(object), decoded.strictErrors().isEmpty());
-        } catch (DecodeException | RuntimeException e) {
-            // People can write anything into etcd, and a decoder's message may quote a Secret.
-            throw new StorageException(
-                    StorageException.Kind.CORRUPT,
-                    "can't be decoded, because the value is damaged or of an unknown kind or version",
-                    e);
+            StorageCodec.Read read = storage.decode(plain);
+            return new Shown(
+                    StoredObject.withRevision(entry.key(), entry.revision(), read.json()),
+                    !read.partial());
+        } catch (RuntimeException e) {
+            throw StoredValues.undecodable(e);
         }
-    }
-
-    private static Shown shown(Entry entry, byte[] json, boolean complete) {
-        return new Shown(StoredObject.withRevision(entry.key(), entry.revision(), json), complete);
     }
 
     @Override

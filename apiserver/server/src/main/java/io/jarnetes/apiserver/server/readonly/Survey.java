@@ -60,7 +60,8 @@ final class Survey {
         count++;
         int start = keys.prefix().length();
         if (!key.startsWith(keys.prefix())) {
-            if (!key.equals(COMPACTION_KEY)) {
+            // No client can write the empty key. It is the mark of a restore with --bump-revision.
+            if (!key.isEmpty() && !key.equals(COMPACTION_KEY)) {
                 problems.leftOut("keys", key, "they lie outside of " + GoQuote.of(keys.prefix()));
             }
             return;

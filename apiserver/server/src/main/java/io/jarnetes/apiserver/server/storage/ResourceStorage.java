@@ -353,7 +353,7 @@ public final class ResourceStorage {
             throw corrupt("unable to transform key", key, e);
         }
         try {
-            byte[] json = codec.decodeToJson(plain);
+            byte[] json = codec.decode(plain).json();
             return new StoredObject(key, revision, StoredJson.withRevision(json, revision), plain);
         } catch (RuntimeException e) {
             // People can write anything into etcd, so any part of the decoder may fail.

@@ -27,7 +27,7 @@ final class StoredJson {
     /**
      * Copies {@code json} with {@code "resourceVersion"} at the place where Go writes it.
      *
-     * @param json a stored object, which has no resourceVersion
+     * @param json a stored object, which has a resourceVersion only if it was put by hand
      * @throws StorageException CORRUPT if it isn't an object with metadata
      */
     static byte[] withRevision(byte[] json, long revision) {
@@ -41,6 +41,10 @@ final class StoredJson {
                 parser.skipChildren();
             }
             int at = (int) parser.currentTokenLocation().getByteOffset();
+            if ("resourceVersion".equals(parser.currentName())
+                    && parser.nextToken() == JsonToken.VALUE_STRING) {
+                return replaceRevision(json, revision);
+            }
             return splice(json, at, first, token == JsonToken.END_OBJECT, revision);
         }
     }

@@ -74,7 +74,7 @@ class OtherVersionsTest {
                         stored("autoscaling/v2beta2", "HorizontalPodAutoscaler", 2, message(3, 6)))
                 .put(
                         "horizontalpodautoscalers/n/c",
-                        stored("autoscaling/v2beta1", "HorizontalPodAutoscaler", 2, message(3, 7)))
+                        stored("autoscaling/v2alpha1", "HorizontalPodAutoscaler", 2, message(3, 7)))
                 .put(
                         "endpointslices/n/a",
                         stored(

@@ -19,13 +19,6 @@ public final class BuiltInConverter implements VersionConverter {
 
     @Override
     public ObjectNode convert(ObjectNode object, GroupVersionKind to) {
-        GroupVersionKind from = GroupVersionKind.of(object);
-        if (from.equals(to)) {
-            return object;
-        }
-        if (to.kind().equals("CustomResourceDefinition")) {
-            Definitions.convert(object, to);
-        }
         return conversion.convert(object, to);
     }
 }

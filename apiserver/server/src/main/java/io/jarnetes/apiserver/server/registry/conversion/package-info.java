@@ -1,6 +1,5 @@
 /**
- * Converts CustomResourceDefinitions between the version in etcd and the served one; the schema
- * module has all other conversions.
+ * Gives the storage and the endpoints the schema module's conversions.
  *
  * <p>Pure functions on trees; safe for all threads.
  */

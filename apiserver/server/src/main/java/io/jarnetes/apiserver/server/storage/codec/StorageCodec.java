@@ -3,33 +3,26 @@ package io.jarnetes.apiserver.server.storage.codec;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.codec.DecodeException;
 import io.jarnetes.apiserver.schema.codec.MediaType;
+import io.jarnetes.apiserver.schema.codec.StoredDecoder;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.schema.defaults.Defaulting;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.kubemodel.JsonText;
+import io.jarnetes.kubemodel.Trees;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Set;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Converts between trees in the hub version and the unencrypted value in etcd. It reads both JSON
- * and protobuf, and writes one of them.
+ * Converts between trees in the hub version and the unencrypted value in etcd. It reads all that
+ * {@link StoredDecoder} does, and writes JSON or protobuf.
  */
 public final class StorageCodec {
 
-    private static final byte[] PROTOBUF_MAGIC = {'k', '8', 's', 0};
-
-    /**
-     * Upstream sets a Job's labels and a new claim's phase only when it reads these objects, so
-     * they are missing in etcd. Defaults of all other kinds are stored.
-     */
-    private static final Set<String> DEFAULTED_WHEN_READ = Set.of("Job", "PersistentVolumeClaim");
-
     private final TreeCodec codec;
-    private final Defaulting defaults;
+    private final ServedForm served;
     private final GroupVersionKind hub;
     private final GroupVersionKind stored;
     private final VersionConverter converter;
@@ -45,7 +38,19 @@ public final class StorageCodec {
      */
     private final boolean definitions;
 
+    /** Whether even the values that this server writes lack defaults. */
     private final boolean defaulted;
+
+    /** Whether the values of other servers may. */
+    private final boolean othersDefaulted;
+
+    /**
+     * A decoded value.
+     *
+     * @param json compact, in the hub version, and without resourceVersion
+     * @param partial whether unknown fields were dropped
+     */
+    public record Read(byte[] json, boolean partial) {}
 
     /**
      * @param defaults for trees in the hub version
@@ -61,13 +66,14 @@ public final class StorageCodec {
             VersionConverter converter,
             MediaType mediaType) {
         this.codec = codec;
-        this.defaults = defaults;
+        this.served = new ServedForm(codec, defaults, converter);
         this.hub = hub;
         this.stored = stored;
         this.converter = converter;
         this.builtIn = codec.hasProtobuf(stored);
         this.definitions = !builtIn && codec.hasProtobuf(hub);
-        this.defaulted = builtIn && DEFAULTED_WHEN_READ.contains(hub.kind());
+        this.defaulted = builtIn && ServedForm.NEVER_COMPLETE.contains(hub.kind());
+        this.othersDefaulted = builtIn && ServedForm.mayLackDefaults(hub.kind());
         // Upstream's aggregator stores JSON, whatever --storage-media-type says.
         boolean protobuf = builtIn && !stored.group().equals("apiregistration.k8s.io");
         this.mediaType =
@@ -96,7 +102,10 @@ public final class StorageCodec {
         }
         ObjectNode written = same ? copy : converter.toStored(copy, stored);
         byte[] bytes = codec.encode(written, mediaType);
-        return mediaType == MediaType.JSON ? recent.add(withNewline(bytes)) : bytes;
+        if (mediaType == MediaType.JSON) {
+            return recent.add(withNewline(bytes));
+        }
+        return othersDefaulted ? recent.add(bytes) : bytes;
     }
 
     /** Changes a custom resource as encoding and decoding it would. */
@@ -115,32 +124,61 @@ public final class StorageCodec {
         return copy;
     }
 
-    /** Compact JSON in the hub version, without resourceVersion. */
-    public byte[] decodeToJson(byte[] value) {
-        if (isProtobuf(value)) {
-            return decodeProtobuf(value);
-        }
+    /**
+     * @throws StorageException CORRUPT for a value that isn't an object of this kind
+     */
+    public Read decode(byte[] value) {
         // A value that was edited by hand may begin as ours do. If it were passed on unchecked, no
         // client could read a list or watch that contains it.
         if (!defaulted
                 && startsWith(value, hubHead)
-                && (recent.contains(value) || codec.isWellTyped(value, hub))) {
-            return withoutNewline(value);
+                && (recent.contains(value) || !othersDefaulted && codec.isWellTyped(value, hub))) {
+            return new Read(withoutNewline(value), false);
+        }
+        boolean binary = StoredDecoder.isProtobuf(value) || StoredDecoder.isCbor(value);
+        if (!binary && !builtIn) {
+            return new Read(json(converter.convert(tree(value), hub)), false);
         }
         try {
-            if (!(read(value) instanceof ObjectNode tree)) {
+            StoredDecoder decoder = codec.stored();
+            StoredDecoder.Stored found =
+                    binary ? decoder.decode(value) : decoder.decode(tree(value));
+            GroupVersionKind kind = GroupVersionKind.of(found.object());
+            requireKind(kind.kind());
+            boolean complete =
+                    othersDefaulted && !defaulted && kind.equals(hub) && recent.contains(value);
+            ObjectNode object = complete ? found.object() : served.of(found, hub);
+            return new Read(
+                    withoutNewline(codec.encodeCanonical(object, MediaType.JSON)), found.partial());
+        } catch (DecodeException e) {
+            throw corrupt("it is not a valid " + hub.kind() + ": " + e.getMessage());
+        }
+    }
+
+    private ObjectNode tree(byte[] json) {
+        try {
+            if (!(read(json) instanceof ObjectNode tree)) {
                 throw corrupt("it is JSON, but not an object");
             }
-            String kind = tree.path("kind").asString("");
-            if (!kind.isEmpty() && !kind.equals(hub.kind())) {
-                throw corrupt("it is a " + kind + ", not a " + hub.kind());
+            if (Trees.text(tree, "kind").isEmpty()) {
+                tree.put("kind", stored.kind());
             }
-            if (tree.get("metadata") == null) {
-                tree.putObject("metadata");
+            if (Trees.text(tree, "apiVersion").isEmpty()) {
+                tree.put("apiVersion", stored.apiVersion());
             }
-            return hubJson(converter.convert(tree, hub));
+            requireKind(Trees.text(tree, "kind"));
+            if (tree.putIfAbsent("metadata", Trees.object()) instanceof ObjectNode metadata) {
+                metadata.remove("resourceVersion");
+            }
+            return tree;
         } catch (JacksonException e) {
             throw corrupt("it is neither JSON nor protobuf");
+        }
+    }
+
+    private void requireKind(String kind) {
+        if (!kind.equals(hub.kind())) {
+            throw corrupt("it is a " + kind + ", not a " + hub.kind());
         }
     }
 
@@ -151,37 +189,8 @@ public final class StorageCodec {
         return definitions ? JsonText.read(value, "openAPIV3Schema") : JsonText.read(value);
     }
 
-    private byte[] decodeProtobuf(byte[] value) {
-        try {
-            return toJson(codec.decode(value, MediaType.PROTOBUF, stored).object());
-        } catch (DecodeException e) {
-            throw corrupt("it is not valid protobuf of kind " + hub.kind());
-        }
-    }
-
-    /** Like {@link #decodeToJson}, for a canonical tree in any version of the kind. */
-    public byte[] toJson(ObjectNode tree) {
-        // The tree stays canonical if it isn't converted.
-        return !defaulted && GroupVersionKind.of(tree).equals(hub)
-                ? withoutNewline(codec.encodeCanonical(tree, MediaType.JSON))
-                : hubJson(converter.convert(tree, hub));
-    }
-
-    private byte[] hubJson(ObjectNode tree) {
-        ObjectNode complete = tree;
-        if (defaulted) {
-            complete = codec.canonical(tree);
-            defaults.apply(complete);
-        }
-        return withoutNewline(codec.encode(complete, MediaType.JSON));
-    }
-
     private static StorageException corrupt(String why) {
         return new StorageException(StorageException.Kind.CORRUPT, why);
-    }
-
-    static boolean isProtobuf(byte[] value) {
-        return startsWith(value, PROTOBUF_MAGIC);
     }
 
     private static boolean startsWith(byte[] value, byte[] head) {

@@ -2,12 +2,16 @@ package io.jarnetes.apiserver.server.storage.codec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Suppliers;
+import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.DecodeException;
-import io.jarnetes.apiserver.schema.codec.Decoded;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.RawTree;
 import io.jarnetes.apiserver.schema.codec.StoredDecoder;
+import io.jarnetes.apiserver.schema.codec.TreeCodec;
+import io.jarnetes.apiserver.schema.conversion.Conversion;
+import io.jarnetes.apiserver.schema.defaults.Defaults;
 import io.jarnetes.apiserver.server.storage.encryption.EncryptionConfig;
 import io.jarnetes.apiserver.server.storage.encryption.ProviderChain;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
@@ -19,6 +23,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,7 +46,13 @@ public final class StoredValues {
      */
     private static final int LONGEST_PREFIX = 512;
 
-    private final StoredDecoder decoder = new StoredDecoder(Schema.builtIn());
+    private final Schema schema = Schema.builtIn();
+    private final TreeCodec codec = TreeCodec.of(schema);
+    private final Supplier<Defaults> defaults =
+            Suppliers.memoize(() -> new Defaults(schema, InstantSource.system()));
+    private final ServedForm form =
+            new ServedForm(
+                    codec, object -> defaults.get().apply(object), new Conversion(codec)::convert);
     private final Supplier<ProviderChain> keys;
 
     private StoredValues(Supplier<ProviderChain> keys) {
@@ -135,7 +147,7 @@ public final class StoredValues {
         if (encrypted.matches()) {
             return new Encoding(encrypted.group(1), encrypted.group(3), "");
         }
-        if (StorageCodec.isProtobuf(value)) {
+        if (StoredDecoder.isProtobuf(value)) {
             return new Encoding("", "", "protobuf");
         }
         if (StoredDecoder.isCbor(value)) {
@@ -189,13 +201,14 @@ public final class StoredValues {
     public Content read(String key, byte[] value) {
         byte[] plain = decrypt(key, value);
         try {
-            if (StorageCodec.isProtobuf(plain) || StoredDecoder.isCbor(plain)) {
-                Decoded decoded = decoder.decode(plain);
+            if (StoredDecoder.isProtobuf(plain) || StoredDecoder.isCbor(plain)) {
+                StoredDecoder.Stored decoded = codec.stored().decode(plain);
+                ObjectNode object = decoded.object();
                 return new Content(
                         encoding(plain).format(),
-                        decoded.object(),
+                        decoded.upgraded() ? form.of(decoded, GroupVersionKind.of(object)) : object,
                         plain,
-                        !decoded.strictErrors().isEmpty());
+                        decoded.partial());
             }
         } catch (DecodeException e) {
             throw new StorageException(
@@ -209,5 +222,42 @@ public final class StoredValues {
             // Some values below /registry aren't objects.
         }
         return new Content("text", null, plain, false);
+    }
+
+    /**
+     * Like {@link #read}, but a built-in kind is as an API server serves it in the preferred
+     * version.
+     */
+    public Content served(String key, byte[] value) {
+        Content content = read(key, value);
+        ObjectNode object = content.object();
+        return object == null
+                ? content
+                : new Content(content.format(), served(object), content.plain(), content.partial());
+    }
+
+    /**
+     * @param stored from {@link #read}; it isn't changed
+     * @throws StorageException CORRUPT if no API server could serve it
+     */
+    public ObjectNode served(ObjectNode stored) {
+        ObjectNode copy = stored.deepCopy();
+        try {
+            Optional<GroupVersionKind> preferred =
+                    StoredDecoder.preferred(GroupVersionKind.of(copy));
+            return preferred.isEmpty()
+                    ? copy
+                    : form.of(codec.stored().decode(copy), preferred.get());
+        } catch (DecodeException | RuntimeException e) {
+            throw undecodable(e);
+        }
+    }
+
+    /** People can write anything into etcd, and a decoder's message may quote a Secret. */
+    public static StorageException undecodable(Exception cause) {
+        return new StorageException(
+                StorageException.Kind.CORRUPT,
+                "can't be decoded, because the value is damaged or of an unknown kind or version",
+                cause);
     }
 }

@@ -67,10 +67,10 @@ class UpstreamValuesTest {
         GroupVersionKind hub = GroupVersionKind.of(served);
         StorageCodec storage = storage(hub);
         byte[] plain = stored(value).plain();
-        assertThat(storage.decodeToJson(plain)).asString().isEqualTo(value.served());
+        assertThat(storage.decode(plain).json()).asString().isEqualTo(value.served());
         // Encoded as a server with --storage-media-type=application/json does it.
         ObjectNode tree = codec.decode(plain, MediaType.PROTOBUF, hub).object();
-        assertThat(storage.decodeToJson(codec.encode(tree, MediaType.JSON)))
+        assertThat(storage.decode(codec.encode(tree, MediaType.JSON)).json())
                 .asString()
                 .isEqualTo(value.served());
     }

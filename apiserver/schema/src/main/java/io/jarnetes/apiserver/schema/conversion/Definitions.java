@@ -1,4 +1,4 @@
-package io.jarnetes.apiserver.server.registry.conversion;
+package io.jarnetes.apiserver.schema.conversion;
 
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.kubemodel.Trees;
@@ -36,7 +36,31 @@ final class Definitions {
         if (to.version().equals("v1beta1")) {
             toBeta(spec);
         } else {
+            betaDefaults(definition, spec);
             fromBeta(spec);
+        }
+    }
+
+    /** Adds the fields that a CRD lacks if it was last written before Kubernetes 1.15. */
+    private static void betaDefaults(ObjectNode definition, ObjectNode spec) {
+        if (spec.path("versions").isEmpty() && spec.has("version")) {
+            JsonNode name = spec.get("version");
+            spec.putArray("versions")
+                    .addObject()
+                    .put("served", true)
+                    .put("storage", true)
+                    .set("name", name);
+            Trees.child(definition, "status")
+                    .putIfAbsent("storedVersions", Trees.array().add(name));
+        }
+        spec.putIfAbsent("preserveUnknownFields", spec.booleanNode(true));
+        ObjectNode conversion = Trees.child(spec, "conversion");
+        conversion.putIfAbsent("strategy", spec.stringNode("None"));
+        if (conversion.has("webhookClientConfig")) {
+            conversion.putIfAbsent("conversionReviewVersions", Trees.array().add("v1beta1"));
+        }
+        if (conversion.path("webhookClientConfig").get("service") instanceof ObjectNode service) {
+            service.putIfAbsent("port", spec.numberNode(443));
         }
     }
 
